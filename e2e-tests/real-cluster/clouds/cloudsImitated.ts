@@ -1,6 +1,7 @@
 import { ChangedApp } from '../change/ChangedApp';
 import { playStories, selectStories, Stories } from '../change/appsChanged';
 import { failuresOf, Run } from '../Run';
+import { disksLost } from './disksLost';
 import { nodesVanished } from './nodesVanished';
 import { playShortage, ShortageStory } from './shortage';
 import {
@@ -12,7 +13,7 @@ import {
 } from './waits';
 
 /** These stories stop nodes themselves, so each waits for all earlier ones. */
-const ALONE: Stories = { vanished: nodesVanished };
+const ALONE: Stories = { vanished: nodesVanished, 'dead-disks': disksLost };
 
 const WAITS: Record<string, (app: ChangedApp) => ShortageStory> = {
   rollout: rolledOut,

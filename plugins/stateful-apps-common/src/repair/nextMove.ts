@@ -2,7 +2,9 @@ import { AppInputs, RepairMove, RepairRun } from '../model';
 import { resumeTasks, withPauseKept } from './facts/sourcePause';
 import { isStrategyBorrowed } from './operations/shared/storageSteps';
 import { describeResult } from './run/describeResult';
+import { describeGivenUp } from './run/givenUpHosts';
 import { requireOperator } from './run/instructions';
+import { describeLostSurvivor } from './run/lostSurvivor';
 import { nextRestoreMove } from './run/nextRestoreMove';
 import { findRemedy } from './run/obstacles';
 import { recreationMove } from './run/recreationMove';
@@ -43,11 +45,17 @@ export function nextMove(
   workedMs = Infinity,
 ): RepairMove {
   const move = decideMove(run, inputs && withPauseKept(inputs), workedMs);
-  if (move.move === 'end')
+  if (move.move === 'end') {
+    const losses =
+      move.state === 'stopped'
+        ? [describeGivenUp(run), describeLostSurvivor(run, inputs)]
+        : [];
+    const tasks = remainingTasks(run, move.state, inputs);
     return {
       ...move,
-      why: [move.why, ...remainingTasks(run, move.state, inputs)].join(' '),
+      why: [move.why, ...losses.filter(Boolean), ...tasks].join(' '),
     };
+  }
   if (move.move !== 'wait' || !run.isCancelled || !canStopWaiting(run))
     return move;
   const isStuck =

@@ -8,15 +8,16 @@ import {
   RepairStep,
   RepairStrategy,
 } from '../model';
-import { gatherRepairFacts } from './facts/gatherRepairFacts';
 import { RepairFacts } from './facts/RepairFacts';
 import { agentTokenTasks } from './judge/chartTasks';
 import { judgeRecovery } from './judge/judgePlan';
 import { judgeSource } from './judge/judgeSource';
 import { planWithoutSteps } from './judge/planWithoutSteps';
 import { estimateDataLoss } from './operations/quorum/dataLoss';
+import { gatherRecovery } from './operations/quorum/deadHosts';
 import { checkGuards } from './operations/quorum/guards/checkGuards';
 import { heldDrainRisks } from './operations/quorum/guards/drains';
+import { describeMissingNodes } from './operations/quorum/missingNodes';
 import { correctExpect } from './operations/quorum/steps/bootstrapExpect';
 import {
   restartInPlaceSteps,
@@ -49,6 +50,16 @@ const UNTOUCHED: Record<RepairStrategy, string[]> = {
   'save-and-rebuild': ['the StatefulSet and its PVCs'],
 };
 
+function untouchedBy(steps: RepairStep[], strategy: RepairStrategy): string[] {
+  const has = (...types: string[]) =>
+    steps.some(it => types.includes(it.action?.type ?? ''));
+  if (has('change-set', 'set-strategy', 'grow-claims'))
+    return ['all other settings of the StatefulSet'];
+  return has('give-up-hosts')
+    ? ['the StatefulSet and its Services', 'all other pods and PVCs']
+    : UNTOUCHED[strategy];
+}
+
 /** The precheck that passes last, if all that did not pass only need time. */
 function lastToPass(guards: readonly GuardResult[]): GuardResult | undefined {
   const pending = guards.filter(({ outcome }) => outcome !== 'pass');
@@ -73,8 +84,9 @@ export function planStrategy(facts: RepairFacts): {
  * @returns `undefined` for an app that is not Consul.
  */
 function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
-  const facts = gatherRepairFacts(inputs);
-  if (!facts) return undefined;
+  const recovery = gatherRecovery(inputs);
+  if (!recovery) return undefined;
+  const { facts, giveUp } = recovery;
   const { survivors } = facts;
   const plan: RepairPlan = {
     ...planWithoutSteps(inputs, checkGuards(facts)),
@@ -92,6 +104,8 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   if (plan.refusedBy && !awaited) return plan;
   const { updateRevision } = inputs.statefulSet.status;
   const { strategy, steps } = planStrategy(facts);
+  // The first step saves the surviving data.
+  if (giveUp) steps.splice(1, 0, giveUp.step);
   const refusal = judgeRecovery(facts, steps);
   if (refusal) {
     const guards = [...plan.guards, refusal];
@@ -123,20 +137,19 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
       ? correctExpect(facts.context).notes
       : [];
   followUp.push(...agentTokenTasks(inputs));
-  const risks = heldDrainRisks(facts);
+  const missingNodes = describeMissingNodes(facts.context);
+  const risks = [...heldDrainRisks(facts), ...(giveUp ? [giveUp.risk] : [])];
   return {
     ...plan,
     strategy,
-    why: explainStrategy(facts, strategy),
+    why:
+      explainStrategy(facts, strategy) +
+      (missingNodes
+        ? ` Writes resume before the other servers join, but the repair waits for them. ${missingNodes}`
+        : ''),
     loss,
     steps,
-    untouched: steps.some(it =>
-      ['change-set', 'set-strategy', 'grow-claims'].includes(
-        it.action?.type ?? '',
-      ),
-    )
-      ? ['all other settings of the StatefulSet']
-      : UNTOUCHED[strategy],
+    untouched: untouchedBy(steps, strategy),
     ...(risks.length > 0 && { risks }),
     ...(notes.length > 0 && { notes }),
     ...(followUp.length > 0 && { followUp }),

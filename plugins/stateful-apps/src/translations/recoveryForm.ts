@@ -18,6 +18,8 @@ export const recoveryFormMessages = {
       'Complete your consent, or clear it to leave the approval to the app’s tab.',
   },
   passOn: 'The task notifies nobody, so send an approver this link:',
+  confirmHosts:
+    'A template cannot confirm that a host is off. An administrator does that in',
   planLink: 'the plan on the app’s tab',
   copyLink: 'Copy the link to the plan',
   cancel:

@@ -32,7 +32,7 @@ import { ActionContext, ActionHandler } from './ActionContext';
 import { blockClients, setStrategy, unblockClients } from './borrowedFields';
 import { changeSet } from './changeSet';
 import { cleanCatalog } from './cleanCatalog';
-import { deleteClaim, deletePods } from './deleteObjects';
+import { deleteClaim, deletePods, giveUpHosts } from './deleteObjects';
 import { forceLeave, removePeer, transferLeader } from './operator';
 import { reconnectClients } from './reconnectClients';
 import { recoverPeers } from './recoverPeers';
@@ -59,6 +59,7 @@ export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'force-leave': forceLeave,
   'transfer-leader': transferLeader,
   'delete-claim': deleteClaim,
+  'give-up-hosts': giveUpHosts,
   'change-set': changeSet,
   'check-restore': checkRestore,
   'safety-backup': takeSafetyBackup,

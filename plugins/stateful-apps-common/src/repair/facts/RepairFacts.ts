@@ -1,4 +1,5 @@
 import { ConsulFinding } from '../../assess/consul/assessConsul';
+import { StrandedServer } from '../../assess/consul/strandedServers';
 import { AssessContext } from '../../assess/context';
 import { Rollout } from '../../assess/rollout/rollout';
 import {
@@ -99,6 +100,7 @@ export interface RepairFacts {
   /** Why a server that has data and cannot check tokens is no survivor. */
   hiddenLogRefusal?: string;
   lost: readonly LostServer[];
+  stranded: readonly StrandedServer[];
 }
 
 /** A pod that no longer exists, and when that was observed. */

@@ -1,6 +1,11 @@
 import { ANNOTATION_MACHINES_OFF } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { AssessContext } from '../../assess/context';
+import {
+  HOST_OFF_PATTERN,
+  HostOffConfirmation,
+  hostOffConfirmations,
+} from '../../assess/hostsOff';
 import { annotateCommand } from '../../kubernetes/annotateCommand';
 import { MAX_ANNOTATION_LENGTH } from '../../kubernetes/project/statefulSet';
 import { quote, shellCommand } from '../../lib/shell';
@@ -33,30 +38,6 @@ export function confirmCommand(
   return [WHO, check, `${annotate}=${words}"$who"`]
     .filter(Boolean)
     .join(' && ');
-}
-
-/** An operator's confirmation that a host is permanently off. */
-interface HostOffConfirmation {
-  /** The node's name, or the Raft ID of a server whose node is unknown. */
-  node: string;
-  /** Distinguishes this outage from other outages of the same host. */
-  outage: string;
-  /** The user who confirmed it. */
-  who: string;
-}
-
-const HOST_OFF_PATTERN = /^([^@\s]+)@(\S+) by (\S.*)$/;
-
-/** All host-off confirmations, including those of past outages. */
-export function hostOffConfirmations({
-  set,
-}: AssessContext): HostOffConfirmation[] {
-  return (set.annotations[ANNOTATION_MACHINES_OFF] ?? '')
-    .split(',')
-    .flatMap(text => {
-      const [, node, outage, who] = HOST_OFF_PATTERN.exec(text.trim()) ?? [];
-      return node ? [{ node, outage, who }] : [];
-    });
 }
 
 /** The annotation of a confirmation, as evidence. */

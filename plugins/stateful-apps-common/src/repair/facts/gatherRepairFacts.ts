@@ -8,6 +8,7 @@ import {
   logEndOf,
   ServerView,
 } from '../../assess/consul/serverView';
+import { findStrandedServers } from '../../assess/consul/strandedServers';
 import { AssessContext } from '../../assess/context';
 import { serverContainer } from '../../assess/contextQueries';
 import { createContext } from '../../assess/createContext';
@@ -143,6 +144,7 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
       )
       .map(({ name }) => name),
     ...(hidden.refusal && { hiddenLogRefusal: hidden.refusal }),
+    stranded: findStrandedServers({ ...context, inputs }, consul.views),
     lost: knownServers(context, consul)
       .filter(
         server => !consul.views.some(view => runsIn(context, view, server)),

@@ -6,7 +6,8 @@ import { lossSeenSince } from './serverState';
 
 /**
  * The StatefulSet's former pods, newest first. With `OrderedReady`, a pod has
- * no replacement while another pod is not ready.
+ * no replacement while another pod is not ready. A replacement can also be
+ * visible before the history has it.
  */
 export function podTerminationsOf({
   inputs,
@@ -14,7 +15,10 @@ export function podTerminationsOf({
 }: AssessContext): PodTermination[] {
   const missing = slots.flatMap(({ ordinal, pod }) => {
     const from = inputs.incarnations?.[ordinal];
-    return from && !pod
+    const isRecorded = inputs.history.some(
+      it => it.from.podUid === from?.podUid,
+    );
+    return from && (!pod || (pod.uid !== from.podUid && !isRecorded))
       ? [{ ordinal, at: from.goneAt ?? inputs.now, from }]
       : [];
   });

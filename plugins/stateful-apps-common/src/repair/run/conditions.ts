@@ -17,6 +17,7 @@ import { createContext } from '../../assess/createContext';
 import { isAvailable, isReady } from '../../assess/identityState';
 import { describeStopping } from '../../assess/rollout/describeStopping';
 import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../model';
+import { describeMissingNodes } from '../operations/quorum/missingNodes';
 import { defersTokenCheck } from '../steps/aclPermissions';
 import { currentStep } from '../steps/progress';
 import { Condition } from './Condition';
@@ -263,7 +264,10 @@ export const votersCondition: Condition = {
     });
     if (missing.length > 0) {
       const names = missing.map(({ name }) => name).join(' and ');
-      return { isMet: false, sentence: `Not a voter yet: ${names}.` };
+      const nodes =
+        run.request.repair === 'quorum' && describeMissingNodes(context);
+      const sentence = `Not a voter yet: ${names}.${nodes ? ` ${nodes}` : ''}`;
+      return { isMet: false, sentence };
     }
     const replicas = expectedVoters(context, outside);
     if (voting.size !== replicas) {

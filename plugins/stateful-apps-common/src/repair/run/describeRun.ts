@@ -11,6 +11,7 @@ import {
 import { lossOfRun } from '../operations/quorum/dataLoss';
 import { describeSelection } from '../operations/restore/restoreSteps';
 import { startedChanges } from '../steps/progress';
+import { describeGivenUp } from './givenUpHosts';
 
 /** Names a request as a lower-case verb phrase, such as "scale to 5 replicas". */
 export function nameRepair(
@@ -57,7 +58,9 @@ const STATES: Record<RepairState, string> = {
 function endOf(run: RepairRun): string {
   const { request, state } = run;
   const isHalfDone =
-    request.repair !== 'quorum' && startedChanges(run).length > 0;
+    request.repair === 'quorum'
+      ? describeGivenUp(run) !== undefined
+      : startedChanges(run).length > 0;
   return state === 'stopped' && isHalfDone
     ? 'The operation stopped early'
     : STATES[state];

@@ -56,12 +56,15 @@ export function timeTried(
 
 /**
  * Whether the point of no return has started, so the repair may already have
- * made irreversible changes.
+ * made irreversible changes. Giving up dead hosts changes no surviving server,
+ * so a repair is still checked again, and can still stop, after that step.
  */
 export function isForwardOnly({ plan, steps }: RepairRun): boolean {
   return plan.steps.some(
-    ({ isPointOfNoReturn }, index) =>
-      isPointOfNoReturn && steps[index].startedAt !== undefined,
+    ({ isPointOfNoReturn, action }, index) =>
+      isPointOfNoReturn &&
+      action?.type !== 'give-up-hosts' &&
+      steps[index].startedAt !== undefined,
   );
 }
 

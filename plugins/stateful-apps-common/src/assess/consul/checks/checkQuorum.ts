@@ -8,8 +8,10 @@ import { advertisedHost } from '../addresses';
 import { ConsulFinding } from '../assessConsul';
 import { formingAdvice } from '../bootstrapExpect';
 import { leaderFacts, voterFacts } from '../evidence';
+import { formerIdentity } from '../formerServers';
 import { findFormerServer, hasDivergedLog } from '../history/raftMarks';
 import { logEndOf, ServerView } from '../serverView';
+import { findStrandedServers } from '../strandedServers';
 import { describeBackups } from './describeBackups';
 import { isFragile, quorumAway } from './quorumAway';
 import { isVoterSetConfirmed, unreachableServers } from './quorumConfirmation';
@@ -181,6 +183,35 @@ function haveRebootstrapped(
   return hasDivergedLog(raft, raftServers, logEndOf(countedBy));
 }
 
+/**
+ * The status once too few voters can return, because the hosts that have their
+ * data are confirmed off.
+ */
+function lostWithHosts(
+  item: AppCase,
+  consul: ConsulFinding,
+): AppVerdict | undefined {
+  const { context } = item;
+  const dead = findStrandedServers(context, consul.views).flatMap(it =>
+    it.isConfirmed ? it.slot : [],
+  );
+  const left = [...consul.voters.keys()].filter(entry => {
+    const slot = entry.slot ?? formerIdentity(context, entry);
+    const status = consul.serverStatuses.get(entry);
+    return (
+      status === 'alive' || (status !== 'gone' && !dead.some(it => it === slot))
+    );
+  });
+  const survivor = bestSurvivor(item, consul);
+  if (!survivor || left.length >= (consul.quorum.needed ?? 0)) return undefined;
+  const silent = silentSurvivors(item, consul).filter(name =>
+    dead.every(it => it.name !== name),
+  );
+  return dead.length > 0
+    ? quorumLost(item, consul, survivor, silent)
+    : undefined;
+}
+
 /** Too few voters are alive for writes. */
 export const checkQuorum: AppCheck = {
   modes: ['AllLost', 'QuorumLost', 'QuorumAway'],
@@ -189,6 +220,8 @@ export const checkQuorum: AppCheck = {
     if (!consul) return undefined;
     if (haveRebootstrapped(item, consul)) return allLost(item, consul);
     if (!consul.quorumLost || !isVoterSetConfirmed(item)) return undefined;
+    const withHosts = lostWithHosts(item, consul);
+    if (withHosts) return withHosts;
     if (consul.canReturn)
       return { ...quorumAway(item, consul), evidence: factsOf(item, consul) };
     const areAllGone = [...consul.voters.keys()].every(

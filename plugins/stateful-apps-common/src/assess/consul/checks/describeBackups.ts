@@ -13,7 +13,24 @@ function ageOf(ms: number): string {
   return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
 }
 
-/** Describes the known backups of the app, unless Backstage can restore one. */
+/** A repair's copy from before the loss, unless a backup is known to be newer. */
+function describeNewerCopy(
+  { inputs: { savedAt, backups } }: AssessContext,
+  lostAt: string,
+): string {
+  const timeOf = (at = '') => Date.parse(at);
+  const [saved, lost] = [timeOf(savedAt), timeOf(lostAt)];
+  const last = timeOf(backups?.status?.lastAt);
+  if (!savedAt || !(saved <= lost) || (last >= saved && last <= lost))
+    return '';
+  const rank =
+    last < saved
+      ? 'That is newer than every backup'
+      : 'Prefer that copy to an older backup';
+  return `A repair saved the data at ${wholeSeconds(savedAt)}. ${rank}: download it from the repair's report, and upload it as a snapshot.`;
+}
+
+/** Describes the known backups of the app, except those that Backstage can restore. */
 export function describeBackups(context: AssessContext): string {
   const { set, inputs } = context;
   const { savedAt } = inputs;
@@ -26,9 +43,10 @@ export function describeBackups(context: AssessContext): string {
     sentences.push(`${named} takes snapshots; check where it stores them.`);
   }
   const oldestAt = inputs.backups?.oldestAt;
-  if (oldestAt && oldestAt <= (inputs.raft?.lost?.at ?? inputs.now)) {
+  const lostAt = inputs.raft?.lost?.at ?? inputs.now;
+  if (oldestAt && oldestAt <= lostAt) {
     // The tab has a button for this backup, and the restore form preselects it.
-    return '';
+    return describeNewerCopy(context, lostAt);
   }
   if (savedAt && savedAt !== 'never') {
     const age = ageOf(timeSince(context, savedAt) ?? 0);

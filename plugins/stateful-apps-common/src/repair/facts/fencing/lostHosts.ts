@@ -1,11 +1,8 @@
 import { evidence } from '../../../assess/checks/check';
 import { AssessContext } from '../../../assess/context';
+import { outageOf } from '../../../assess/hostsOff';
 import { Evidence, GuardResult, UnconfirmedHost } from '../../../model';
-import {
-  hostOffCommand,
-  hostOffConfirmations,
-  hostOffEvidence,
-} from '../confirmations';
+import { hostOffCommand, hostOffEvidence } from '../confirmations';
 
 /**
  * The taint that tells Kubernetes a node is shut down. It is shown as evidence
@@ -40,8 +37,7 @@ function providerIdOf(
 }
 
 /**
- * Looks for a host-off confirmation for this outage. A confirmation for an
- * earlier outage does not count, because the host has been on since.
+ * Looks for a host-off confirmation for this outage.
  *
  * @param podUid - The UID of the pod that it ran.
  */
@@ -51,10 +47,7 @@ export function findLostHost(
   podUid: string,
 ): LostHost {
   const node = context.nodes.get(name);
-  const outage = node?.readySince ?? podUid;
-  const confirmation = hostOffConfirmations(context).find(
-    it => it.node === name && it.outage === outage,
-  );
+  const { outage, confirmation } = outageOf(context, name, podUid);
   const taint = node?.taints.find(({ key }) => key === OUT_OF_SERVICE);
   const object = `Node/${name}`;
   const providerId = providerIdOf(context, name, podUid);

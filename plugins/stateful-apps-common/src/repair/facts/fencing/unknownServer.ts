@@ -1,11 +1,8 @@
 import { hasHiddenLog, ServerView } from '../../../assess/consul/serverView';
 import { AssessContext } from '../../../assess/context';
+import { hostOffConfirmations } from '../../../assess/hostsOff';
 import { leaveCommand } from '../commands';
-import {
-  hostOffCommand,
-  hostOffConfirmations,
-  hostOffEvidence,
-} from '../confirmations';
+import { hostOffCommand, hostOffEvidence } from '../confirmations';
 import { RECOVER_BY_HAND } from '../recoveryGuide';
 import { Fence, KnownServer } from '../RepairFacts';
 import { isEmptyServer, isOnLostNode } from '../serverState';

@@ -3,9 +3,14 @@ import { isAhead } from '../../../assess/consul/history/raftMarks';
 import { listNames, wholeSeconds } from '../../../lib/format';
 import { LossStatement, RepairRun, RepairStep } from '../../../model';
 import { RepairFacts } from '../../facts/RepairFacts';
+import { describeGivenUp } from '../../run/givenUpHosts';
 import { isForwardOnly } from '../../steps/progress';
 import { changedNoKey } from '../restore/restoreLoss';
 import { blockableServices, openServices } from './steps/clients';
+
+/** In the result of a repair whose best survivor lost its data after it was saved. */
+export const SAVED_COPY_IS_NEWEST =
+  "The newest copy is now among this repair's backups, which you can download below its steps.";
 
 /**
  * It is unknown whether a majority had the uncommitted end of the log, but the
@@ -114,6 +119,10 @@ export function lossOfRun(run: RepairRun): string {
     ? isForwardOnly(run)
     : steps.some(({ startedAt }) => startedAt);
   if (!isDecided) {
+    if (run.why?.includes(SAVED_COPY_IS_NEWEST))
+      return `The most up-to-date server lost its data during the repair. ${SAVED_COPY_IS_NEWEST}`;
+    const givenUp = describeGivenUp(run);
+    if (givenUp) return `${givenUp} It changed no surviving server.`;
     return state === 'running'
       ? 'Nothing is lost so far: no step that could lose data has started.'
       : 'The repair lost nothing: it ended before any step that could lose data.';

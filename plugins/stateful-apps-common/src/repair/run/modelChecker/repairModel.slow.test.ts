@@ -1,6 +1,7 @@
 import { explore } from './__testUtils__/explore';
 import { RULES } from './__testUtils__/Rules';
 import {
+  deadHosts,
   diverged,
   losingMore,
   lost,
@@ -51,6 +52,7 @@ describe('every execution of a quorum repair', () => {
     losingMore(withoutTokens(lost('claim', 1, 'replaced', 'replaced'))),
     withoutTokens(lost('claim', 1, 'replaced while cut', 'replaced while cut')),
     withoutTokens(stale('claim')),
+    deadHosts(true, 1, 2),
   ])('keeps all invariants, and can succeed: $trace.0', start => {
     expect(outcomeOf(start)).toEqual({ isRepaired: true });
   });
@@ -63,6 +65,8 @@ describe('every execution of a quorum repair', () => {
     withUnschedulablePod(),
     lost('claim', 1, 'off', 'off'),
     lost('claim', 1, 'off', 'replaced'),
+    deadHosts(true, 1),
+    deadHosts(false, 1, 2),
     scaledToOne(),
     withoutInfo(),
     lost('emptyDir', 2, 'cut', 'cut'),

@@ -90,6 +90,16 @@ export function PlanConsent(props: {
             isHarmless={false}
             isAnother={displayed.isAnother}
             approval={hasForm && !shown.refusedBy ? consent : undefined}
+            confirmation={
+              shown.guards.some(it => it.hosts?.length) && (
+                <Alert severity="info">
+                  {t('recoveryForm.confirmHosts')}{' '}
+                  <Link to={planUrl} target="_blank" underline="always">
+                    {t('recoveryForm.planLink')}
+                  </Link>
+                </Alert>
+              )
+            }
           >
             {hasForm && (
               <ConsentFields

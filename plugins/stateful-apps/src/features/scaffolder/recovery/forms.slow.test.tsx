@@ -131,6 +131,20 @@ async function replan(change) {
   await screen.findByText(why, { exact: false });
 }
 
+it('links to the tab for the confirmation of a host', async () => {
+  const guard = 'LostServersFenced';
+  const hosts = [{ id: 'node-2@1', node: 'node-2' }];
+  backend.repairPlan = {
+    ...plan,
+    refusedBy: guard,
+    steps: [],
+    guards: [{ guard, outcome: 'fail', sentence: 'Off?', evidence: [], hosts }],
+  };
+  await openPlan();
+  const hint = await screen.findByText(/^A template cannot confirm/);
+  expect(hint.querySelector('a').href).toBe(PLAN_URL);
+});
+
 it('keeps the consent in the secrets only, starts nothing, and forgets it on Back', async () => {
   await openPlan();
   await type();

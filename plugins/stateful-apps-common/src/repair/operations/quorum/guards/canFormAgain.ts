@@ -26,6 +26,7 @@ import { RepairFacts } from '../../../facts/RepairFacts';
 import { Guard } from '../../../judge/prechecks/Guard';
 import { nextRevision } from '../../../judge/prechecks/startBlockers';
 import { usesAcls } from '../../../steps/aclPermissions';
+import { describeMissingNodes } from '../missingNodes';
 import { drainedPods } from './drains';
 
 type Result = NonNullable<ReturnType<Guard['check']>>;
@@ -280,9 +281,13 @@ function startObstacle(found: RepairFacts): Result | undefined {
       : [];
   });
   if (unschedulable.length > 0) {
+    const isDown = unschedulable.some(
+      it => context.nodes.get(it)?.ready !== 'True',
+    );
+    const nodes = isDown && describeMissingNodes(context);
     return refuse(
       found,
-      `New pods cannot be scheduled on ${unschedulable.join(' and ')}, where a pod runs now. Uncordon or recover the node first: a new cluster needs all pods.`,
+      `New pods cannot be scheduled on ${unschedulable.join(' and ')}, where a pod runs now. Uncordon or recover the node first: a new cluster needs all pods.${nodes ? ` If it stays down, replace it. ${nodes}` : ''}`,
       'kubectl get nodes',
     );
   }
@@ -348,10 +353,11 @@ function checkAllRunning(found: RepairFacts): Result {
   const missing =
     replicas - survivors.length - newcomers.length - countHeldBack(found);
   if (missing > 0) {
+    const nodes = describeMissingNodes(context);
     return {
       ...refuse(
         found,
-        `${missing} of ${replicas} servers ${missing === 1 ? 'is' : 'are'} not running. A new cluster needs all servers: get their pods running first.`,
+        `${missing} of ${replicas} servers ${missing === 1 ? 'is' : 'are'} not running. A new cluster needs all servers${nodes ? `. ${nodes}` : ': get their pods running first.'}`,
         members,
       ),
       evidence: [...facts, ...describeAbsentServers(found)],

@@ -95,6 +95,7 @@ export const quorumLostGuard: Guard = {
 function unconfirmedHosts({
   lost,
   context,
+  stranded,
 }: RepairFacts): ReturnType<typeof askToConfirm> | undefined {
   const servers = lost
     .filter(({ fence }) => fence.unconfirmed)
@@ -105,7 +106,9 @@ function unconfirmedHosts({
     servers.flatMap(({ fence }) => fence.unconfirmed ?? []),
   );
   const held = listNames(
-    servers.flatMap(({ fence }) => fence.held?.name ?? []),
+    servers
+      .flatMap(({ fence }) => fence.held?.name ?? [])
+      .filter(name => stranded.every(it => it.slot.name !== name)),
   );
   const sentences = new Set([
     ...servers.map(({ name, fence }) => `${name} ${fence.why}.`),

@@ -6,6 +6,7 @@ import {
   LeftoverMember,
 } from '../../../../assess/consul/leave';
 import { RosterEntry } from '../../../../assess/consul/RosterEntry';
+import { IdentitySlot } from '../../../../assess/context';
 import { remainingCopies } from '../../../../assess/volumes/deletionCost';
 import { rebindCommand } from '../../../../assess/volumes/explainClaim';
 import { listNames } from '../../../../lib/format';
@@ -126,7 +127,7 @@ function retainedVolumesHint(
 
 export const noWayBackGuard: Guard = {
   name: 'NoWayBack',
-  check({ consul, context, newcomers, survivors }) {
+  check({ consul, context, newcomers, survivors, stranded }) {
     const serverStatuses = [...consul.voters.keys()].map(entry => ({
       entry,
       name: entry.name,
@@ -156,8 +157,16 @@ export const noWayBackGuard: Guard = {
       const slots = away.flatMap(
         ({ entry }) => entry.slot ?? formerIdentity(context, entry) ?? [],
       );
+      const isStranded = (slot: IdentitySlot) =>
+        survivors.length > 0 &&
+        stranded.some(one => one.slot === slot && !one.isConfirmed);
+      const local = listNames(slots.filter(isStranded).map(one => one.name));
+      const giveUp = local
+        ? ` The data of ${local} is on node-local volumes. Once each host is confirmed permanently off, this repair gives up that data.`
+        : '';
+      const others = slots.filter(slot => !isStranded(slot));
       const held = listNames(
-        slots.flatMap(({ pod }) =>
+        others.flatMap(({ pod }) =>
           pod && isOnLostNode(context, pod) ? [pod.name] : [],
         ),
       );
@@ -168,7 +177,7 @@ export const noWayBackGuard: Guard = {
       const moved = claims
         ? ` The pod template moved the data directory away from its location on ${claims}: correct the template.`
         : '';
-      const discard = discardDataCommand(context, slots, left);
+      const discard = discardDataCommand(context, others, left);
       const last = discard
         ? ` Deleting ${its} data destroys the writes that no other server has. Only if ${its} data is permanently unreadable, delete it: “${discard}”.`
         : '';
@@ -179,7 +188,7 @@ export const noWayBackGuard: Guard = {
       const leave = forceLeaveHint({ context, survivors }, entries);
       return {
         outcome: 'fail',
-        sentence: `${names} may return with ${its} data. Bring ${it} back instead of recovering without ${it}.${moved}${release}${last}${keep}${leave}`,
+        sentence: `${names} may return with ${its} data. Bring ${it} back instead of recovering without ${it}.${moved}${giveUp}${release}${last}${keep}${leave}`,
         ...found,
       };
     }

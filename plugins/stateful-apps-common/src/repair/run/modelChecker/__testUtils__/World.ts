@@ -43,6 +43,8 @@ export interface Pod {
   machine: number;
   /** The generation of its PVC, which increases when the PVC is recreated. */
   claim: number;
+  /** Its PVC was deleted, and is removed with the pod. */
+  isClaimEnding: boolean;
   /** It cannot be scheduled. */
   isPending: boolean;
   /** It was deleted, and is removed once its kubelet sees that. */
@@ -116,6 +118,8 @@ export interface Repair {
 export interface World {
   /** Where the data directory is stored. */
   storage: 'container' | 'emptyDir' | 'claim';
+  /** Each first PVC is on the disk of its pod's first host. */
+  isLocal: boolean;
   hasAcls: boolean;
   machines: Machine[];
   /** By ordinal. */

@@ -1,6 +1,6 @@
 import { PodPin, RepairAction, ServerPin } from '../../../../model';
 import { checkPointOfNoReturn } from './checkPointOfNoReturn';
-import { deletePod, restartContainer, serverIn } from './events';
+import { deletePod, replacePod, restartContainer, serverIn } from './events';
 import { entriesOf } from './logs';
 import { containerIdOf } from './observe';
 import { elect, followersOf, isReached } from './raft';
@@ -128,6 +128,33 @@ function verify(world: World): Outcome {
   return isAlike(world) ? 'done' : 'failed';
 }
 
+/** Deletes the PVCs, then the pods. A crash comes between them. */
+function giveUp(
+  world: World,
+  { claims, heldPods }: RepairAction & { type: 'give-up-hosts' },
+  rules: Rules,
+  end?: Death,
+): Outcome {
+  const { run, saved } = world.repair!;
+  const unsaved = run.plan.survivors.find(it => !saved[it.nodeId]);
+  if (unsaved) violate(rules, 'I8', `It was ${unsaved.nodeId}.`);
+  world.pods.forEach((pod, ordinal) => {
+    if (claims.every(it => it.claimUid !== `claim-${ordinal}-${pod.claim}`))
+      return;
+    const isSaidOff = world.saidOff.some(it =>
+      it.startsWith(`node-${pod.machine}@`),
+    );
+    if (!world.isLocal || !isSaidOff)
+      violate(rules, 'I4', `It deleted the PVC of consul-${ordinal}.`);
+    pod.isClaimEnding = true;
+  });
+  for (const pin of end ? [] : heldPods) {
+    const ordinal = find(world, pin, rules);
+    if (ordinal >= 0) replacePod(world, ordinal);
+  }
+  return 'done';
+}
+
 interface Way {
   isRepeated: boolean;
   /** Checks the invariants of the point of no return. */
@@ -168,6 +195,8 @@ function perform(
         deletePod(world, ordinal);
       }
       return 'done';
+    case 'give-up-hosts':
+      return giveUp(world, action, rules, end);
     case 'restore-snapshot':
       return restore(world, repair.snapshot);
     case 'verify':

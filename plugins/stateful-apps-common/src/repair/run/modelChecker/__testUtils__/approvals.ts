@@ -1,19 +1,26 @@
-import { RepairApproval } from '../../../../model';
+import { RepairApproval, RepairPlan } from '../../../../model';
 import { lastTermOf } from './logs';
 import { World } from './World';
 
 type Approval = Pick<
   RepairApproval,
-  'name' | 'acceptsLoss' | 'acceptsStaleSurvivor'
+  'name' | 'acceptsLoss' | 'acceptsStaleSurvivor' | 'acceptsRisks'
 >;
 
 /** A complete approval, and approvals that each lack one part. */
-export const APPROVALS: readonly Approval[] = [
+const APPROVALS: readonly Approval[] = [
   { name: 'consul', acceptsLoss: true, acceptsStaleSurvivor: true },
   { name: 'consul', acceptsLoss: true },
   { name: 'consul', acceptsLoss: false, acceptsStaleSurvivor: true },
   { name: 'another', acceptsLoss: true, acceptsStaleSurvivor: true },
 ];
+
+/** Each approval without the plan's risks, and with them if it has any. */
+export function approvalsOf({ risks }: RepairPlan): readonly Approval[] {
+  if (!risks) return APPROVALS;
+  const acceptsRisks = risks.map(it => it.code);
+  return APPROVALS.flatMap(it => [it, { ...it, acceptsRisks }]);
+}
 
 /**
  * Whether a later leader wrote an observed entry that the best surviving log
@@ -33,8 +40,10 @@ function isStale({ servers, told }: World, best: string): boolean {
 export function acceptsAll(
   world: World,
   best: string,
-  { name, acceptsLoss, acceptsStaleSurvivor = false }: Approval,
+  { name, acceptsLoss, acceptsStaleSurvivor = false, acceptsRisks }: Approval,
 ): boolean {
-  const isMeant = name === 'consul' && acceptsLoss;
+  const hasDeadDisks = world.isLocal && world.machines.includes('off');
+  if (hasDeadDisks && !acceptsRisks?.includes('HostDataGivenUp')) return false;
+  const isMeant = name === 'consul' && acceptsLoss === true;
   return isMeant && (acceptsStaleSurvivor || !isStale(world, best));
 }

@@ -37,7 +37,10 @@ export function checkPointOfNoReturn(
     const isLeftOut = !kept.has(server.id) && server.log !== '';
     // A host-off confirmation is trusted; wrong confirmations are checked
     // later. A server without a pod must also have left Raft.
-    if (isLeftOut && !isSaidOff(server) && canGoOn(world, server)) {
+    // A pod must be gone even from such a host, which would start it again.
+    const isTrusted =
+      isSaidOff(server) && world.pods.every(it => it.uid !== server.podUid);
+    if (isLeftOut && !isTrusted && canGoOn(world, server)) {
       violate(rules, 'I1', `It was ${server.id}.`);
     }
   }

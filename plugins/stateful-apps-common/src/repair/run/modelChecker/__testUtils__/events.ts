@@ -40,6 +40,7 @@ function start(
 
 const NEW_POD = {
   container: 0,
+  isClaimEnding: false,
   isPending: false,
   isEnding: false,
   isScaledAway: false,
@@ -49,6 +50,7 @@ const NEW_POD = {
 export function healthy(storage: World['storage'], size: number): World {
   const world: World = {
     storage,
+    isLocal: false,
     hasAcls: false,
     machines: Array.from({ length: size }, () => 'up'),
     pods: Array.from({ length: size }, (_, ordinal) => ({
@@ -122,7 +124,7 @@ function restart({ repair, hasAcls }: World, server: Server) {
 export function replacePod(
   world: World,
   ordinal: number,
-  wipesClaim = false,
+  wipesClaim = world.pods[ordinal].isClaimEnding,
   to = `pod-${letter(world)}`,
 ) {
   const pod = world.pods[ordinal];

@@ -3,7 +3,7 @@ import { nextMove } from '../../../nextMove';
 import { whyNoConsent } from '../../../plan/consent';
 import { planRepair } from '../../../planRepair';
 import { applyMove, unstage } from './applyMove';
-import { acceptsAll, APPROVALS } from './approvals';
+import { acceptsAll, approvalsOf } from './approvals';
 import { checkDone, checkEnd } from './checkEnd';
 import { copyOf } from './copyOf';
 import { JUST_NOW, observe } from './observe';
@@ -40,7 +40,7 @@ export function approve(world: World, rules: Rules): World[] {
   const { log: best } = world.servers.find(
     ({ id }) => id === plan.survivors[0].nodeId,
   )!;
-  return APPROVALS.flatMap(approval => {
+  return approvalsOf(plan).flatMap(approval => {
     const why = whyNoConsent(inputs.ref.name, plan, approval);
     if (why && rules.checksConsent) return [];
     const next = copyOf(world, `approved: ${plan.strategy}`);

@@ -7,6 +7,7 @@ import {
   ConsulMemberFacts,
   ConsulProbe,
   NodeFacts,
+  PersistentVolumeFacts,
   PodFacts,
 } from '../../../../model';
 import { serverIn } from './events';
@@ -92,7 +93,10 @@ function podFacts(world: World, ordinal: number): PodFacts {
   };
 }
 
-function claimFacts({ claim }: Pod, ordinal: number): ClaimFacts {
+function claimFacts(
+  { claim, isClaimEnding }: Pod,
+  ordinal: number,
+): ClaimFacts {
   return {
     uid: `claim-${ordinal}-${claim}`,
     name: `data-consul-${ordinal}`,
@@ -100,6 +104,41 @@ function claimFacts({ claim }: Pod, ordinal: number): ClaimFacts {
     labels: {},
     phase: 'Bound',
     accessModes: [],
+    ...(isClaimEnding && { deletionTimestamp: JUST_NOW }),
+  };
+}
+
+/** The PVCs, their node-local volumes, and the record of the pods that use them. */
+function localStorage(world: World): Partial<AppInputs> {
+  const claims = world.pods
+    .map(claimFacts)
+    .map(it => ({ ...it, volumeName: `pvc-${it.uid}` }));
+  const { namespace = '' } = template.statefulSet;
+  return {
+    claims,
+    persistentVolumes: claims.map(
+      ({ name, uid, volumeName }, ordinal): PersistentVolumeFacts => ({
+        uid: volumeName,
+        name: volumeName,
+        resourceVersion: '1',
+        labels: {},
+        source: 'local',
+        reclaimPolicy: 'Delete',
+        claim: { namespace, name, uid },
+        pinnedToNodes: [`node-${world.pods[ordinal].machine}`],
+      }),
+    ),
+    incarnations: Object.fromEntries(
+      world.pods.map((pod, ordinal) => [
+        ordinal,
+        {
+          podUid: pod.uid,
+          nodeName: `node-${pod.machine}`,
+          claimUids: claimUidsOf(world, ordinal, pod.claim),
+          nodeId: serverIn(world, pod)?.id,
+        },
+      ]),
+    ),
   };
 }
 
@@ -238,6 +277,7 @@ export function observe(world: World): AppInputs {
     },
     pods: wanted.map((_, ordinal) => podFacts(world, ordinal)),
     claims: world.storage === 'claim' ? pods.map(claimFacts) : [],
+    ...(world.isLocal && localStorage(world)),
     nodes,
     nodeLeases,
     events: [],

@@ -184,6 +184,14 @@ export function healthyCluster(storage: World['storage']): World {
   return named(healthy(storage, 3), `${storage}: all are healthy`);
 }
 
+/** Two of three hosts are off, and these are confirmed. */
+export function deadHosts(isLocal: boolean, ...confirmed: number[]): World {
+  const world = { ...lost('claim', 1, 'off', 'off'), isLocal };
+  world.saidOff = confirmed.map(it => `node-${it}@${LONG_AGO}`);
+  const volumes = isLocal ? 'node-local' : 'network';
+  return named(world, `${volumes} volumes, ${confirmed.length} confirmed off`);
+}
+
 /** Hosts are confirmed off, but are only partitioned. */
 export function wronglyConfirmedOff(): World {
   const world = lost('emptyDir', 1, 'replaced while cut', 'replaced while cut');

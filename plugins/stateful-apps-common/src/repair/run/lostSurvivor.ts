@@ -1,0 +1,28 @@
+import { keepsRaftData } from '../../assess/consul/keepsData';
+import { AppInputs, RepairRun } from '../../model';
+import { gatherRepairFacts } from '../facts/gatherRepairFacts';
+import { SAVED_COPY_IS_NEWEST } from '../operations/quorum/dataLoss';
+import { describePinChange } from '../steps/pins';
+import { isForwardOnly, stepOf } from '../steps/progress';
+
+/** Reports a survivor that lost its data before the point of no return, but after the data was saved. */
+export function describeLostSurvivor(
+  run: RepairRun,
+  inputs: AppInputs | undefined,
+): string | undefined {
+  const { action } = run.plan.steps[0] ?? {};
+  const isSaved = stepOf(run, 'save-data')?.outcome === 'done';
+  if (!inputs || action?.type !== 'save-data' || !isSaved || isForwardOnly(run))
+    return undefined;
+  const [best] = action.servers;
+  if (!describePinChange(inputs, best, true)) return undefined;
+  const facts = gatherRepairFacts(inputs);
+  const isKept = facts?.survivors.some(it => it.nodeId === best.nodeId);
+  const slot = facts?.context.slots.find(it => it.name === best.pod);
+  if (!facts || !slot || isKept) return undefined;
+  const isSamePod = slot.pod?.uid === best.podUid;
+  const lost = isSamePod ? 'container' : 'pod';
+  return keepsRaftData(facts.context, slot, best.nodeId, lost)
+    ? undefined
+    : `${best.pod} lost its data with its ${lost}. ${SAVED_COPY_IS_NEWEST}`;
+}
