@@ -1,8 +1,8 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
 import { resumeTasks, withPauseKept } from './facts/sourcePause';
+import { describeGivenUp } from './operations/quorum/givenUpHosts';
 import { isStrategyBorrowed } from './operations/shared/storageSteps';
 import { describeResult } from './run/describeResult';
-import { describeGivenUp } from './run/givenUpHosts';
 import { requireOperator } from './run/instructions';
 import { describeLostSurvivor } from './run/lostSurvivor';
 import { nextRestoreMove } from './run/nextRestoreMove';

@@ -9,9 +9,9 @@ import {
   RepairState,
 } from '../../model';
 import { lossOfRun } from '../operations/quorum/dataLoss';
+import { describeGivenUp } from '../operations/quorum/givenUpHosts';
 import { describeSelection } from '../operations/restore/restoreSteps';
 import { startedChanges } from '../steps/progress';
-import { describeGivenUp } from './givenUpHosts';
 
 /** Names a request as a lower-case verb phrase, such as "scale to 5 replicas". */
 export function nameRepair(

@@ -3,9 +3,9 @@ import { isAhead } from '../../../assess/consul/history/raftMarks';
 import { listNames, wholeSeconds } from '../../../lib/format';
 import { LossStatement, RepairRun, RepairStep } from '../../../model';
 import { RepairFacts } from '../../facts/RepairFacts';
-import { describeGivenUp } from '../../run/givenUpHosts';
 import { isForwardOnly } from '../../steps/progress';
 import { changedNoKey } from '../restore/restoreLoss';
+import { describeGivenUp } from './givenUpHosts';
 import { blockableServices, openServices } from './steps/clients';
 
 /** In the result of a repair whose best survivor lost its data after it was saved. */

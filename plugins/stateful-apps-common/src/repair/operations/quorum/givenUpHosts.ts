@@ -1,7 +1,6 @@
-import { listNames } from '../../lib/format';
-import { RepairPlan, RepairRun } from '../../model';
-import { stepOf } from '../steps/progress';
-import type { PlanDrift } from './obstacles';
+import { listNames } from '../../../lib/format';
+import { RepairPlan, RepairRun } from '../../../model';
+import { stepOf } from '../../steps/progress';
 
 /** What a plan deletes on dead hosts. */
 function targetsOf({ steps }: RepairPlan) {
@@ -27,7 +26,10 @@ function targetsOf({ steps }: RepairPlan) {
  *
  * @param now - The plan for the current state.
  */
-export function checkGivenUp(run: RepairRun, now: RepairPlan): PlanDrift {
+export function checkGivenUp(
+  run: RepairRun,
+  now: RepairPlan,
+): { stop?: string; wait?: string } {
   const approved = targetsOf(run.plan).map(it => it.uid);
   const left = targetsOf(now);
   const other = left.find(it => !approved.includes(it.uid));
