@@ -12,13 +12,13 @@ import {
 import { createOperationCase } from '../facts/OperationCase';
 import { followsFromSteps, risksOf } from '../judge/risks/risks';
 import { roundsOf } from '../judge/Round';
+import { checkGivenUp } from '../operations/quorum/givenUpHosts';
 import { isPaced } from '../operations/shared/pacedRollout';
 import { unacceptedRisks } from '../plan/consent';
 import { planRepair } from '../planRepair';
 import { findChangedPin } from '../steps/pins';
 import { isForwardOnly, isRecovery, stepOf } from '../steps/progress';
 import { pendingChange, pendingEffect } from './effects';
-import { checkGivenUp } from './givenUpHosts';
 import { staleReports } from './members';
 import { holdFor, PlanDrift } from './obstacles';
 import { checkPacedStep } from './paced';
