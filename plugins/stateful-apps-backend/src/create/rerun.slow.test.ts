@@ -82,7 +82,9 @@ it.each([
   expect(await page(0)).toBe('edited');
   expect(await page(2)).toContain('<h1>app-2</h1>');
 
-  expect(await create({ image: 'nginx:alpine' })).toBe('');
+  expect(await create({ image: 'nginx:alpine', overwritePages: true })).toBe(
+    '',
+  );
   const settings = { image: 'nginx:stable' };
   await stage.ended(await stage.repair({ repair: 'update', settings }));
   expect(await page(0)).toBe('edited');

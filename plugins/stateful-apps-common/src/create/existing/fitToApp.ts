@@ -246,7 +246,9 @@ export function spareFilledVolumes(
 ): void {
   const { options, overwritePages } = request;
   const data = pagesIn(manifests, request);
-  if (!data || options.kind !== 'nginx' || overwritePages) return;
+  // For a running app, consent without `html` asks for no other pages.
+  const overwrites = overwritePages && (!app || isGiven(request, 'html'));
+  if (!data || options.kind !== 'nginx' || overwrites) return;
   if (hasEarlierScript(setOf(manifests))) return;
   const typed = options.html.source === 'inline' ? options.html.pages : {};
   for (const ordinal of filledOrdinals)
