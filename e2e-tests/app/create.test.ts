@@ -180,11 +180,15 @@ test('a task with a mistyped image names the fix, and finishes after it', async 
   await form.pick(/^Namespace/, 'course');
   await form.next();
   await form.next('Review');
-  await form.start();
-  const link = page.locator('a[href$="/practice/course/typo"]').first();
-  await expect(form.logLine(/select Change settings/)).toBeVisible({
+  await form.next('Create');
+  const warning = page.getByRole('alert').filter({ hasText: 'nginx:stabel' });
+  await expect(warning).toContainText('select Change settings', {
     timeout: 120_000,
   });
+  await page.screenshot({ path: test.info().outputPath('task-warning.png') });
+  await warning.getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('button', { name: 'Show Logs' }).click();
+  const link = page.locator('a[href$="/practice/course/typo"]').first();
   await expect(link).toBeInViewport();
   const task = page.url();
 

@@ -3,6 +3,9 @@ import { RENEWAL_MS } from './assess/consul/certificates';
 import { hasRoom } from './assess/volumes/usage';
 import { AppView, formatAppName, HealthState, isWorse } from './model';
 
+/** Begins the line of a task's log that its page also shows. */
+export const TASK_WARNING = 'Action required. The task keeps waiting';
+
 /** A notification for the owners of an app. */
 export interface Notice {
   /**

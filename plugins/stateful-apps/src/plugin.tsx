@@ -22,6 +22,7 @@ import {
   rootRouteRef,
   templateRouteRef,
 } from './routes';
+import { taskWarningExtension } from './taskWarningExtension';
 import { titles } from './translations/titles';
 
 const statefulAppsApi = ApiBlueprint.make({
@@ -75,6 +76,7 @@ export const statefulAppsPlugin = createFrontendPlugin({
     statefulAppsEntityCardIfFound,
     statefulAppsGroupCard,
     HomePageWidgetBlueprint.make({ params: homeWidget }),
+    taskWarningExtension,
     ...formFieldExtensions,
   ],
 });

@@ -3,6 +3,7 @@ import {
   appLink,
   AppProgress,
   formatAppName,
+  TASK_WARNING,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import {
@@ -98,7 +99,7 @@ export async function waitForApp(
       warned.add(reason);
       // The log does not wrap lines, so the link has its own.
       logger.warn(
-        `Action required. The task keeps waiting for ${formatAppName(ref)}.\n${status.trim()}\n${pointer}`,
+        `${TASK_WARNING} for ${formatAppName(ref)}.\n${status.trim()}\n${pointer}`,
       );
     }
     progress = await reader.read(read);
