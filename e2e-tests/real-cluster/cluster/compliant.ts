@@ -47,7 +47,7 @@ export async function compliant(
   const copies = objects.map(object => structuredClone(object));
   for (const object of copies) {
     if (object.kind === 'PersistentVolumeClaim') addLabel(object);
-    if (object.kind === 'StatefulSet') {
+    if (['StatefulSet', 'Deployment'].includes(object.kind)) {
       completePod(object.spec.template);
       object.spec.volumeClaimTemplates?.forEach(addLabel);
     }
