@@ -513,7 +513,12 @@ export { SERVICE_PREFIX } from './model/callers';
 /** @internal */
 export type { DescriptionSource } from './model/replication';
 /** @internal */
-export { certificateNotice, nextNotice, type Notice } from './notices';
+export {
+  certificateNotice,
+  nextNotice,
+  type Notice,
+  TASK_WARNING,
+} from './notices';
 /** @internal */
 export { describeUnknown, listKept, listRemains } from './remains';
 /** @internal */
