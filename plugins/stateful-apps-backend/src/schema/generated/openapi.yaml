@@ -1058,9 +1058,8 @@ paths:
     get:
       operationId: GetBackupDiff
       summary: What a restore would add, change or remove
-      description: For users only. Requires stateful-apps.app.read, and a leader.
-        Records besides keys are named only to users who may restore or
-        download.
+      description: For users only. Requires a leader, stateful-apps.app.read, and the
+        permissions to restore or to download.
       parameters:
         - name: prefix
           in: query
@@ -2795,6 +2794,10 @@ components:
           properties:
             type:
               const: replace-nodes
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
             nodeSelector:
               $ref: "#/components/schemas/NodeSelector"
         - type: object
@@ -2859,6 +2862,10 @@ components:
           properties:
             type:
               const: replace-nodes
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
             nodeSelector:
               $ref: "#/components/schemas/NodeSelector"
             cluster:
@@ -3233,8 +3240,8 @@ components:
             loss.isSurvivorStale.
           type: boolean
         acceptsRisks:
-          description: The codes of all of the plan's risks. Optional unless a risk has
-            isRequired.
+          description: The codes of the accepted risks, including all with isRequired.
+            Absent means none.
           type: array
           maxItems: 32
           items:
@@ -3849,6 +3856,19 @@ components:
             enum:
               - app
               - git
+        given:
+          description: The options that the caller chose, such as `servers` or
+            `leave.enabled`. The others hold defaults, in whose place an
+            existing app keeps its own values. The default is all in `options`.
+          type: array
+          maxItems: 64
+          items:
+            type: string
+            maxLength: 64
+        overwritePages:
+          description: Consent to lose the pages on the volumes of an existing or deleted
+            nginx.
+          type: boolean
         entity:
           $ref: "#/components/schemas/EntityDescription"
         options:
@@ -3879,6 +3899,11 @@ components:
       properties:
         deleteClaims:
           description: Also deletes the PVCs, and with them the data on their volumes.
+          type: boolean
+        deleteData:
+          description: Accepts the loss of data that no PVC keeps. Without it, the
+            deletion of an app without PVCs fails, unless the app serves
+            generated pages.
           type: boolean
         deleteSecrets:
           type: boolean
@@ -4085,8 +4110,8 @@ components:
 
             - PVC: `ClaimCreated`, `ClaimBound`, `ClaimLost`, `ClaimDeleted`
 
-            - Cluster: `Scaled`, `RevisionChanged`, `SetMadeAnew`, `NodeReady`,
-            `NodeNotReady`, `NodeCordoned`, `NodeUncordoned`
+            - Cluster: `Scaled`, `RevisionChanged`, `SetDeleted`, `SetMadeAnew`,
+            `NodeReady`, `NodeNotReady`, `NodeCordoned`, `NodeUncordoned`
 
             - Action: `AppCreated`, `AppChanged`, `AppDeleted`, `RepairStarted`,
             `RepairDone`, `RepairStopped`, `RepairNeedsPerson`
@@ -4918,7 +4943,8 @@ components:
         sentence:
           type: string
         isRequired:
-          description: Set if even an approval without the field `acceptsRisks` is refused.
+          description: Set if an approval must list the code in `acceptsRisks`. Any other
+            risk is advice.
           type: boolean
         rejections:
           description: "For `WriteMayBeRejected`: the API server's messages, without
@@ -4963,6 +4989,7 @@ components:
         - EditOverwritten
         - NoNodeFits
         - NodeBeingRemoved
+        - HostDataGivenUp
         - VoterNotRemoved
         - ReplicasMayDiffer
         - ClaimManaged
@@ -5065,6 +5092,9 @@ components:
         hasOtherCopy:
           description: "Maintenance operations: whether other servers have a copy of the
             lost data."
+          type: boolean
+        isPagesOnly:
+          description: Set if only a web server's pages, or edits to them, are lost.
           type: boolean
         highest:
           description: The most up-to-date log ever observed.
@@ -5724,6 +5754,10 @@ components:
             - text
             - source
           additionalProperties: false
+        storeError:
+          description: "Why no backup can be saved: no store is set. Earlier backups can
+            still be restored."
+          type: string
         warnings:
           description: Problems that put backups at risk, such as a directory that backend
             replicas do not share.
@@ -5882,6 +5916,11 @@ components:
             offered to recover from the loss, and never displaces a backup from
             before it.
           $ref: "#/components/schemas/Instant"
+        isDuringLoss:
+          description: Set if nobody had accepted that loss of all data yet. The backup
+            does not count as the last backup, and restoring it brings the loss
+            back.
+          type: boolean
         beforeDrop:
           description: "Set on the first backup after a sharp drop in keys: the last
             backup from before the drop."
@@ -5927,7 +5966,7 @@ components:
         - `quorum-lost`: from a surviving server, without a leader. It can lack
         the last writes.
 
-        - `safety`: just before a restore, so that the restore can be undone.
+        - `safety`: just before a restore or an upgrade, as the way back.
 
         - `upload`: a file from `consul snapshot save` that a user uploaded.
       type: string
@@ -6023,8 +6062,8 @@ components:
       type: object
       properties:
         state:
-          description: "`failed`: the latest attempt failed. `overdue`: a scheduled backup
-            is missing. `none`: no backup yet."
+          description: "`failed`: the latest attempt failed, or no store is set.
+            `overdue`: a scheduled backup is missing. `none`: no backup yet."
           type: string
           enum:
             - ok
@@ -6253,17 +6292,27 @@ components:
                 - wait
                 - stop
             findings:
+              description: Why it may not. An app's finding begins with the entry that accepts
+                it.
+              type: array
+              items:
+                type: string
+            notes:
+              description: The lesser harms, which stop nothing.
               type: array
               items:
                 type: string
           required:
             - decision
             - findings
+            - notes
           additionalProperties: false
       required:
         - asOf
         - counts
+        - impact
         - items
+        - labelCounts
         - notCovered
         - outcome
         - partial
@@ -6330,7 +6379,7 @@ components:
         outcome:
           $ref: "#/components/schemas/ForecastOutcome"
         impact:
-          description: What the labels show. Absent in the answers of versions up to 0.8.
+          description: What the labels show, and what the gate decides on.
           $ref: "#/components/schemas/ForecastImpact"
         sentence:
           description: A summary of the result.
@@ -6365,6 +6414,7 @@ components:
           type: boolean
       required:
         - id
+        - impact
         - outcome
         - owners
         - sentence
@@ -6461,6 +6511,7 @@ components:
         - name
         - replicas
         - drain
+        - impact
       additionalProperties: false
     ForecastView:
       description: Response of `POST /apps/{cluster}/{namespace}/{name}/forecast`.
@@ -6469,7 +6520,7 @@ components:
         outcome:
           $ref: "#/components/schemas/ForecastOutcome"
         impact:
-          description: What the labels show. Absent in the answers of versions up to 0.8.
+          description: What the labels show, and what the gate decides on.
           $ref: "#/components/schemas/ForecastImpact"
         sentence:
           description: A summary of the result.
@@ -6513,6 +6564,7 @@ components:
           $ref: "#/components/schemas/Instant"
       required:
         - asOf
+        - impact
         - notKnown
         - outcome
         - question
@@ -6683,7 +6735,7 @@ components:
         outcome:
           $ref: "#/components/schemas/ForecastOutcome"
         impact:
-          description: What the labels show. Absent in the answers of versions up to 0.8.
+          description: What the labels show, and what the gate decides on.
           $ref: "#/components/schemas/ForecastImpact"
         sentence:
           description: A summary of the result.
@@ -6717,6 +6769,7 @@ components:
             type: string
       required:
         - outcome
+        - impact
         - sentence
         - steps
         - notKnown
@@ -6923,6 +6976,9 @@ components:
           type: array
           items:
             type: string
+        remains:
+          description: What outlasts the deletion. Absent if it failed.
+          $ref: "#/components/schemas/AppRemains"
         changes:
           description: Deleted and kept objects, always including PVCs and Secrets.
           type: array
@@ -6934,6 +6990,71 @@ components:
         - dryRun
         - outcome
         - changes
+      additionalProperties: false
+    AppRemains:
+      description: What outlasts an app's StatefulSet, as far as the caller may see it.
+      type: object
+      properties:
+        claims:
+          description: The names of its PVCs.
+          type: array
+          items:
+            type: string
+        volumes:
+          description: The PersistentVolumes that are retained without their PVC.
+          type: array
+          items:
+            type: string
+        secrets:
+          description: The Secrets that this plugin created for it.
+          type: array
+          items:
+            type: string
+        pods:
+          description: Its pods that still run.
+          type: array
+          items:
+            type: string
+        snapshots:
+          description: The VolumeSnapshots of its PVCs.
+          type: array
+          items:
+            type: string
+        backups:
+          description: The backups of every app of its name, newest first.
+          type: array
+          items:
+            type: object
+            properties:
+              id:
+                type: string
+              createdAt:
+                $ref: "#/components/schemas/Instant"
+            required:
+              - id
+              - createdAt
+            additionalProperties: false
+        unknown:
+          description: The lists that may be incomplete, because their source could not be
+            read.
+          type: array
+          items:
+            type: string
+            enum:
+              - claims
+              - volumes
+              - secrets
+              - pods
+              - snapshots
+              - backups
+      required:
+        - claims
+        - volumes
+        - secrets
+        - pods
+        - snapshots
+        - backups
+        - unknown
       additionalProperties: false
     ActivityView:
       description: "Response of `GET /activity`: the operations of all apps."
@@ -7316,6 +7437,19 @@ components:
             - failed
         preflight:
           $ref: "#/components/schemas/PreflightReport"
+        security:
+          description: "For Consul, unless refused: what the app has. An existing app
+            keeps what the request omits."
+          type: object
+          properties:
+            tls:
+              type: boolean
+            acls:
+              type: boolean
+          required:
+            - tls
+            - acls
+          additionalProperties: false
         changes:
           description: In the order in which they are written.
           type: array
@@ -7498,18 +7632,33 @@ components:
       description: An app whose StatefulSet was deleted after the backend had seen it.
       type: object
       properties:
-        ref:
-          $ref: "#/components/schemas/AppRef"
-        deletedAt:
-          description: When the backend first found it missing, ISO 8601.
-          $ref: "#/components/schemas/Instant"
         claims:
-          description: The names of its PVCs that remain.
+          description: The names of its PVCs.
+          type: array
+          items:
+            type: string
+        volumes:
+          description: The PersistentVolumes that are retained without their PVC.
+          type: array
+          items:
+            type: string
+        secrets:
+          description: The Secrets that this plugin created for it.
+          type: array
+          items:
+            type: string
+        pods:
+          description: Its pods that still run.
+          type: array
+          items:
+            type: string
+        snapshots:
+          description: The VolumeSnapshots of its PVCs.
           type: array
           items:
             type: string
         backups:
-          description: Its backups that remain, newest first.
+          description: The backups of every app of its name, newest first.
           type: array
           items:
             type: object
@@ -7522,11 +7671,34 @@ components:
               - id
               - createdAt
             additionalProperties: false
+        unknown:
+          description: The lists that may be incomplete, because their source could not be
+            read.
+          type: array
+          items:
+            type: string
+            enum:
+              - claims
+              - volumes
+              - secrets
+              - pods
+              - snapshots
+              - backups
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        deletedAt:
+          description: When the backend first found it missing, ISO 8601.
+          $ref: "#/components/schemas/Instant"
       required:
-        - ref
-        - deletedAt
-        - claims
         - backups
+        - claims
+        - deletedAt
+        - pods
+        - ref
+        - secrets
+        - snapshots
+        - unknown
+        - volumes
       additionalProperties: false
     SingleCopy:
       description: >-

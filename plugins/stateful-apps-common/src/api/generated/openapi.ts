@@ -655,6 +655,7 @@ export interface components {
             type: "roll-out";
         } | {
             type: "replace-nodes";
+            node?: string;
             nodeSelector?: components["schemas"]["NodeSelector"];
         } | {
             type: "zone-outage";
@@ -672,6 +673,7 @@ export interface components {
             accept?: string[];
         } | {
             type: "replace-nodes";
+            node?: string;
             nodeSelector?: components["schemas"]["NodeSelector"];
             cluster: string;
             limit?: number;
@@ -955,6 +957,8 @@ export interface components {
             ifExists?: "update" | "refuse";
             taskId?: string;
             defaultedImages?: ("app" | "git")[];
+            given?: string[];
+            overwritePages?: boolean;
             entity?: components["schemas"]["EntityDescription"];
             options: components["schemas"]["ConsulOptions"] | components["schemas"]["NginxOptions"];
         };
@@ -965,6 +969,7 @@ export interface components {
         };
         DeletionChoices: {
             deleteClaims: boolean;
+            deleteData?: boolean;
             deleteSecrets: boolean;
         };
         RepairAction: Record<string, unknown>;
@@ -1202,7 +1207,7 @@ export interface components {
             isRequired?: boolean;
             rejections?: string[];
         };
-        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
+        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
         RepairWait: {
             until: string;
             sentence: string;
@@ -1226,6 +1231,7 @@ export interface components {
             atLeast: components["schemas"]["Count"];
             replicas?: string[];
             hasOtherCopy?: boolean;
+            isPagesOnly?: boolean;
             highest?: components["schemas"]["RaftMark"];
             isSurvivorStale?: boolean;
             openServices?: string[];
@@ -1369,6 +1375,7 @@ export interface components {
                 nextAt?: components["schemas"]["Instant"];
                 error?: string;
             };
+            storeError?: string;
             warnings: string[];
             denied: {
                 create?: string;
@@ -1415,6 +1422,7 @@ export interface components {
             };
             counts?: components["schemas"]["SnapshotCounts"];
             afterLossAt?: components["schemas"]["Instant"];
+            isDuringLoss?: boolean;
             beforeDrop?: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
@@ -1503,8 +1511,8 @@ export interface components {
                 "quorum-lost": components["schemas"]["Count"];
                 "data-lost": components["schemas"]["Count"];
             };
-            impact?: components["schemas"]["ForecastImpact"];
-            labelCounts?: {
+            impact: components["schemas"]["ForecastImpact"];
+            labelCounts: {
                 label: components["schemas"]["ForecastLabel"];
                 count: components["schemas"]["Count"];
             }[];
@@ -1515,6 +1523,7 @@ export interface components {
             gate?: {
                 decision: "proceed" | "wait" | "stop";
                 findings: string[];
+                notes: string[];
             };
         };
         ForecastOutcome: "unaffected" | "continues" | "interrupted" | "reduced" | "at-risk" | "blocked" | "unknown" | "quorum-lost" | "data-lost";
@@ -1527,7 +1536,7 @@ export interface components {
         ForecastLabel: components["schemas"]["ForecastHarm"] | "blocked" | "unknown";
         AppForecast: {
             outcome: components["schemas"]["ForecastOutcome"];
-            impact?: components["schemas"]["ForecastImpact"];
+            impact: components["schemas"]["ForecastImpact"];
             sentence: string;
             staysAvailable?: boolean;
             mayStayAvailable?: boolean;
@@ -1560,11 +1569,11 @@ export interface components {
                 impact?: components["schemas"]["ForecastImpact"];
             }[];
             drain: components["schemas"]["ForecastOutcome"];
-            impact?: components["schemas"]["ForecastImpact"];
+            impact: components["schemas"]["ForecastImpact"];
         };
         ForecastView: {
             outcome: components["schemas"]["ForecastOutcome"];
-            impact?: components["schemas"]["ForecastImpact"];
+            impact: components["schemas"]["ForecastImpact"];
             sentence: string;
             verdict?: string;
             staysAvailable?: boolean;
@@ -1615,7 +1624,7 @@ export interface components {
         };
         Forecast: {
             outcome: components["schemas"]["ForecastOutcome"];
-            impact?: components["schemas"]["ForecastImpact"];
+            impact: components["schemas"]["ForecastImpact"];
             sentence: string;
             verdict?: string;
             staysAvailable?: boolean;
@@ -1674,8 +1683,21 @@ export interface components {
             outcome: "done" | "failed";
             loss?: string;
             followUp?: string[];
+            remains?: components["schemas"]["AppRemains"];
             changes: components["schemas"]["ObjectChange"][];
             failure?: components["schemas"]["WriteFailure"];
+        };
+        AppRemains: {
+            claims: string[];
+            volumes: string[];
+            secrets: string[];
+            pods: string[];
+            snapshots: string[];
+            backups: {
+                id: string;
+                createdAt: components["schemas"]["Instant"];
+            }[];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
         };
         ActivityView: {
             items: {
@@ -1770,6 +1792,10 @@ export interface components {
             dryRun: boolean;
             outcome: "done" | "refused" | "failed";
             preflight: components["schemas"]["PreflightReport"];
+            security?: {
+                tls: boolean;
+                acls: boolean;
+            };
             changes: components["schemas"]["ObjectChange"][];
             notes: string[];
             failure?: components["schemas"]["WriteFailure"];
@@ -1813,13 +1839,18 @@ export interface components {
         };
         Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
         DeletedAppView: {
-            ref: components["schemas"]["AppRef"];
-            deletedAt: components["schemas"]["Instant"];
             claims: string[];
+            volumes: string[];
+            secrets: string[];
+            pods: string[];
+            snapshots: string[];
             backups: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
             }[];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
+            ref: components["schemas"]["AppRef"];
+            deletedAt: components["schemas"]["Instant"];
         };
         SingleCopy: "lost-on-move" | "holds-pod" | "unknown-node";
         WaitView: {
