@@ -201,6 +201,7 @@ export {
   type QuorumView,
   type QuotaFacts,
   type RaftMark,
+  type RecordedLoss,
   type RaftPeer,
   type RaftPeerView,
   type RecordChanges,
