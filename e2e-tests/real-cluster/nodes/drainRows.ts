@@ -22,6 +22,8 @@ async function observeHarm(app: ChangedApp): Promise<ForecastHarm> {
   const ready = Number(await app.field('.status.readyReplicas'));
   if (ready === 0) return 'down';
   if (ready === Number(await app.field('.spec.replicas'))) return 'none';
+  const container = await app.field('.spec.template.spec.containers[0].name');
+  if (container !== 'consul') return 'reduced-capacity';
   const ordinal = (await app.pods('.status.phase')).indexOf('Running');
   return eventually(60_000, () => app.sh(ordinal, 'consul kv put w 1')).then(
     () => 'reduced-capacity',
