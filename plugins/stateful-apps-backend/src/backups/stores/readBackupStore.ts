@@ -40,7 +40,7 @@ export function readBackupStore(config: Config): {
     : `${KEY} is not set`;
   return {
     store,
-    error: `No backups are taken, because ${cause}. Before you redeploy, copy any backups in ${store.location} to persistent storage. Then set ${KEY}.directory to its absolute path, or set ${KEY}.type to awsS3 for a bucket. See dist-packages/docs/reference/backups.md#stores.`,
+    error: `No backups are taken, because ${cause}. Before you redeploy, copy any backups in ${store.location} to persistent storage. Then set ${KEY}.directory to its absolute path, or set ${KEY}.type to awsS3 for a bucket. See dist-packages/docs/backup-restore.md#set-up-backups.`,
   };
 }
 
