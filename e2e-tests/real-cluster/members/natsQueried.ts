@@ -272,13 +272,20 @@ async function storeBesidePvc(app: OwnedApp): Promise<void> {
     );
     return `${sentence} ${await recommendation(app, 'NoPersistence')}`;
   });
-  await app.step('with store_dir, the risk ends', async () => {
-    await nats.apply();
-    await app.kubectl('delete', 'pod', ...PODS);
-    await app.ready();
-    await nats.shows(/^Healthy/, RECOVERY_MS);
-    assert.deepEqual(await risks(), []);
-  });
+  await app.step(
+    'its loss is reported, and store_dir ends the risk',
+    async () => {
+      await nats.apply();
+      await app.kubectl('delete', 'pod', ...PODS);
+      await app.ready();
+      const { verdict } = await nats.shows(
+        /No member is known to have the old/,
+      );
+      await app.run.kubectl.script(verdict.next!.command!);
+      await nats.shows(/^Healthy/);
+      assert.deepEqual(await risks(), []);
+    },
+  );
 }
 
 /** An app that cannot be queried keeps its status and its rolling restart. */
