@@ -29,7 +29,9 @@ function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
   const clock = new ManualClock(inputs.now);
   const store = new AppStore(clock);
   const results = new RecoveryResults(store);
-  const cluster = new FakeAdmission(inputs);
+  const cluster = Object.assign(new FakeAdmission(inputs), {
+    checkPodStart: async () => undefined,
+  });
   const inputsOf = () => ({ ...inputs, recovery: results.of(ref) });
   const see = () => store.put(assessApp(inputs, 1), inputs.statefulSet);
   see();
