@@ -159,6 +159,8 @@ async function secondDrainMatches(web: ChangedApp): Promise<void> {
   try {
     await web.step('a first drain leaves one of two pods Pending', async () => {
       await web.create(web.nginx({ replicas: 1, volume: { type: 'claim' } }));
+      // The PDB would block the second drain.
+      await web.kubectl('delete', `pdb/${web.ref.name}`);
       nodes = await web.pods('.spec.nodeName');
       // The cordon sends the second replica to another node.
       await run.kubectl.run(['cordon', nodes[0]]);
