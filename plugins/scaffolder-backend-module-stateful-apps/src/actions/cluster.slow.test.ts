@@ -23,7 +23,7 @@ describe('the actions on the practice cluster', () => {
 
   beforeAll(async () => {
     cluster = await startPracticeCluster({ speed: 20 });
-    backend = await startRealApps(cluster);
+    backend = await startRealApps(cluster, { useAppSecrets: true });
   });
 
   afterAll(async () => {

@@ -38,7 +38,7 @@ export const deleteAppExamples: TemplateExample[] = [
     input: {
       cluster: 'practice',
       namespace: 'course',
-      name: 'registry',
+      name: 'vault-store',
       deleteClaims: true,
       deleteSecrets: true,
     },
