@@ -30,6 +30,8 @@ export interface ExpectedEffects {
   replaced: Set<number>;
   /** The replicas whose PVC is being replaced. */
   swapped: Set<number>;
+  /** The replicas whose pods the run gives up with their dead hosts. */
+  givenUp: Set<number>;
   /** Set if any member may lose sight of the leader. */
   isLeaderMoving: boolean;
   /** Set if Patroni's primary may have just changed. */
@@ -286,6 +288,12 @@ export function expectedEffects(
   const { view, inputs } = assessment;
   const recent = openActions(run, context, context.now - SETTLE_MS);
   const { replaced, swapped, stopped } = affectedReplicas(run, context, recent);
+  const held = run.plan.steps.flatMap(({ action }) =>
+    action?.type === 'give-up-hosts' ? action.heldPods : [],
+  );
+  const givenUp = context.slots.filter(({ pod }) =>
+    held.some(it => it.podUid === pod?.uid),
+  );
   const reasons = new Set<FailureMode>([
     ...RETURNING,
     ...outageReasons(run, assessment),
@@ -325,6 +333,7 @@ export function expectedEffects(
     reasons,
     replaced: joining ? new Set(joining) : replaced,
     swapped,
+    givenUp: new Set(givenUp.map(it => it.ordinal)),
     isLeaderMoving,
     isFailover: replaced.size > 0 && inputs.replicationClock !== undefined,
   };
@@ -332,10 +341,12 @@ export function expectedEffects(
 
 /** Whether the run explains a replica's status. */
 export function explainsReplica(
-  { reasons, replaced, swapped, isLeaderMoving, isFailover }: ExpectedEffects,
+  expected: ExpectedEffects,
   ordinal: number,
   { reason, mode, next }: IdentityVerdict,
 ): boolean {
+  const { reasons, replaced, swapped, isLeaderMoving, isFailover } = expected;
+  if (expected.givenUp.has(ordinal)) return true;
   // The replica serves, and only `minReadySeconds` has not passed.
   if (reason === 'NotAvailable') return true;
   // A pod that may wait for its peers has a command, without which the run may never end.

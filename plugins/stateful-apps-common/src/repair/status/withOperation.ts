@@ -90,7 +90,7 @@ function findFault(
   });
   const isExpected =
     expected.reasons.has(verdict.reason) ||
-    (verdict.reason.startsWith('Volume') &&
+    ((verdict.reason.startsWith('Volume') || expected.givenUp.size > 0) &&
       faults.every(it => it.reason !== verdict.reason) &&
       replicas.some(it => it.mode === verdict.reason));
   // Another fault may be the cause of an outage that the run could also explain.

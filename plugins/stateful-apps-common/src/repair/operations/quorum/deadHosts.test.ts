@@ -1,13 +1,15 @@
-import { assessApp } from '../../../assess/assessApp';
+import { assessApp, assessWithClock } from '../../../assess/assessApp';
 import { AppInputs, PersistentVolumeFacts, RepairRun } from '../../../model';
 import { nextMove } from '../../nextMove';
 import { planRepair } from '../../planRepair';
 import { passTime } from '../../run/modelChecker/__testUtils__/events';
 import {
   JUST_NOW,
+  LONG_AGO,
   observe,
 } from '../../run/modelChecker/__testUtils__/observe';
 import { deadHosts } from '../../run/modelChecker/__testUtils__/situations';
+import { withOperation } from '../../status/withOperation';
 import { lossOfRun } from './dataLoss';
 
 /** The hosts of consul-1 and consul-2 are off, with their node-local volumes. */
@@ -40,6 +42,22 @@ function runOf(inputs: AppInputs, done: number): RepairRun {
     approvedAt: JUST_NOW,
   } as RepairRun;
 }
+
+it.each([0, 1, 2])(
+  'expects the dead hosts in the status after %i steps',
+  done => {
+    const inputs = dead();
+    const run = runOf(inputs, done);
+    run.steps[done].startedAt = JUST_NOW;
+    const statusOf = () =>
+      withOperation(assessWithClock(inputs, 1), { latest: run }).verdict.reason;
+    for (const pod of inputs.pods.filter(it => it.ordinal !== 0))
+      pod.deletionTimestamp = LONG_AGO;
+    for (const it of inputs.claims.slice(1))
+      if (done > 0) it.deletionTimestamp = JUST_NOW;
+    expect(statusOf()).toBe('OperationRunning');
+  },
+);
 
 describe('the plan for hosts that are confirmed off', () => {
   it('gives up their PVCs and pods between the backup and peers.json', () => {
