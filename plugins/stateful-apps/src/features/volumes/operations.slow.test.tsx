@@ -1,6 +1,7 @@
 import {
-  assessApp,
+  assessWithClock,
   planRepair,
+  withOperation,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
@@ -26,7 +27,9 @@ describe('volume operations', () => {
     for (const each of inputs.storageClasses) each.allowVolumeExpansion = true;
     for (const each of inputs.persistentVolumes) each.source = 'csi';
     change?.(inputs);
-    const backend = new FakeBackend([assessApp(inputs, 1)]);
+    const backend = new FakeBackend([
+      withOperation(assessWithClock(inputs, 1), {}),
+    ]);
     const plan = planRepair(inputs, { repair: 'expand-volumes', size: '2Gi' })!;
     backend.repairPlan = { ...plan, id: 'plan', asOf: inputs.now };
     server.use(...backend.handlers);
