@@ -171,5 +171,7 @@ it('reports the rescue pod of an abandoned rebuild, and deletes it', async () =>
   expect(sentence).toContain('left pod app-rescue');
   expect((await run(next.requests[0])).state).toBe('done');
   await reached('Healthy');
+  // The pod has a grace period of one second.
+  await stage.pass(5_000);
   expect(store.get('pods', 'course', 'app-rescue')).toBeUndefined();
 });

@@ -42,12 +42,13 @@ function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
  * the finished steps, so the run's own remaining steps are judged instead.
  */
 function findNewRisk(
-  { plan, request }: RepairRun,
+  run: RepairRun,
   step: number,
   inputs: AppInputs,
   now: RepairPlan | undefined,
 ): RepairRisk | undefined {
-  if (isRecovery({ plan, request })) return undefined;
+  const { plan } = run;
+  if (isRecovery(run)) return undefined;
   // A rescue that only retains volumes has none of the whole rescue's risks.
   if (plan.steps.every(it => it.action?.type === 'reserve-volume'))
     return undefined;
@@ -57,10 +58,12 @@ function findNewRisk(
     plan.steps.slice(step).map(it => it.action),
   );
   const others = now?.risks?.filter(it => !followsFromSteps(it)) ?? [];
-  return unacceptedRisks(
-    [...others, ...risksOf(subject, rounds)],
-    plan.risks?.map(it => it.code),
-  ).at(0);
+  const accepted = plan.risks?.map(it => it.code) ?? [];
+  // The revision of a StatefulSet that the run has recreated is the approved one.
+  if (stepOf(run, 'recreate-set')?.startedAt) accepted.push('PendingRevision');
+  return unacceptedRisks([...others, ...risksOf(subject, rounds)], accepted).at(
+    0,
+  );
 }
 
 /**
