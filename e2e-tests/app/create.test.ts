@@ -286,7 +286,10 @@ test('a created app is changed on its tab, and then deleted', async ({
   await expect(page.getByText(/^course\/notes on .* was deleted$/)).toBeVisible(
     SOON,
   );
-  await expect(page.getByText(/Healthy|Check the name/)).toHaveCount(0);
+  await expect(page.getByText(/Check the name/)).toHaveCount(0);
+  await expect(
+    page.getByRole('row', { name: /The app was deleted/ }),
+  ).not.toContainText('Healthy');
   await expect(dialog).toHaveCount(0);
   await expect
     .poll(() => ClusterApi.create().getPage('course', 'notes-0'), SOON)

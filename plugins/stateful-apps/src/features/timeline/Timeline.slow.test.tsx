@@ -62,6 +62,25 @@ describe('Timeline', () => {
       );
   }
 
+  it.each(['AppDeleted', 'SetDeleted'])(
+    'shows no status from %s on',
+    async reason => {
+      const before = '2020-01-01T00:00:00.000Z';
+      await open({
+        timeline: [
+          entry({ reason: 'PodGone' }),
+          entry({ reason }),
+          entry({ at: before, lane: 'verdict', state: 'healthy' }),
+        ],
+      });
+      expect((await rows()).map(([status]) => status)).toEqual([
+        '',
+        '',
+        expect.stringMatching(/Healthy|Pods ready/),
+      ]);
+    },
+  );
+
   it('lists events on one axis, each with the status at that time', async () => {
     const { container } = await open({ timeline: story });
     const [newest, ...older] = await rows();

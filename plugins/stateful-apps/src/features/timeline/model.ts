@@ -94,7 +94,7 @@ function entrySubject(
 
 /**
  * The status at each entry. Entries with the same timestamp as a status change
- * get the new status.
+ * get the new status. A deleted app has none.
  */
 function statesAt(
   entries: readonly TimelineEntry[],
@@ -104,7 +104,9 @@ function statesAt(
   const byTime = new Map(verdicts.map(it => [it.at, it]));
   let status: Partial<TimelineEntry> = { state: verdicts.at(-1)?.was };
   for (let index = entries.length - 1; index >= 0; index -= 1) {
-    status = byTime.get(entries[index].at) ?? status;
+    const { at, reason } = entries[index];
+    const isDeletion = reason === 'AppDeleted' || reason === 'SetDeleted';
+    status = isDeletion ? {} : (byTime.get(at) ?? status);
     states[index] = status;
   }
   return states;
