@@ -202,7 +202,7 @@ export const repairMessages = {
     missingReason: 'a reason',
     refused: 'The operation did not start: {{message}}',
     unanswered:
-      'The outcome is unknown: {{message}} This page keeps checking, and you can safely try again.',
+      'The outcome is unknown. This page keeps checking, and you can safely try again. Cause: {{message}}',
   },
   run: {
     title: 'Operation',

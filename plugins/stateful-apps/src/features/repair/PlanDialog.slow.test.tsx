@@ -217,7 +217,7 @@ describe('the plan of a repair', () => {
     await type(/^Name of the/, 'consul');
     await type(/^Reason/, 'x');
     await user.click(approveButton(dialog));
-    await within(dialog).findByText(/The outcome is unknown: Bad gateway/);
+    await within(dialog).findByText(/outcome is unknown.*Cause: Bad gateway/);
     await user.click(approveButton(dialog));
     await waitFor(() => expect(backend.approvals).toHaveLength(2));
     const [first, second] = backend.approvals;
