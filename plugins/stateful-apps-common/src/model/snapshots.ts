@@ -1,3 +1,4 @@
+import { BackupStatus } from './backup';
 import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
 
 export interface VolumeSnapshotFacts extends ObjectFacts {
@@ -23,12 +24,40 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   isOfStoppedApp?: true;
   /** Only if this plugin took it, of a PVC that the pod template names: that PVC as it was. */
   savedClaim?: ClaimFacts;
+  /** Only if a schedule of this plugin took it. */
+  auto?: {
+    /** The ID of the Backstage installation. Only that one deletes it. */
+    installation: string;
+    /** The UID of the PVC that it was taken from. */
+    claimUid: string;
+    /** How many snapshots its set has when it is complete. */
+    setSize: number;
+  };
 }
 
 export interface VolumeSnapshotClassFacts extends ObjectFacts {
   driver: string;
   isDefault: boolean;
   deletionPolicy: string;
+}
+
+/** The snapshot schedule of an app that is not Consul. */
+export interface SnapshotScheduleInputs {
+  /** Why no schedule takes snapshots of this app, with the fix. `state` is then `off`. */
+  disabled?: string;
+  state: 'off' | 'active' | 'invalid';
+  /** The schedule as it is written. Absent if none is set. */
+  text?: string;
+  /** `config` is the administrator's default. */
+  source?: 'annotation' | 'config';
+  /** Why the schedule is invalid. */
+  error?: string;
+  /** Absent while the schedule is off, and until it has been read from the database. `lastAt` is of the newest complete, ready set. */
+  status?: BackupStatus;
+  /** Why the last run failed, while `status` is `failed`. */
+  lastError?: string;
+  /** Set if the default schedule skips the app: what its storage lacks. `status` is then `none`. */
+  unsupported?: string;
 }
 
 /** The VolumeSnapshots of an app's PVCs. */
@@ -149,6 +178,11 @@ export const SNAPSHOT_KEYS = {
   revision: 'stateful-apps.io/revision',
   stopped: 'stateful-apps.io/app-stopped',
   claim: 'stateful-apps.io/claim',
+  /** The annotations of the VolumeSnapshots that a schedule takes. */
+  trigger: 'stateful-apps.io/trigger',
+  installation: 'stateful-apps.io/installation',
+  claimUid: 'stateful-apps.io/claim-uid',
+  setSize: 'stateful-apps.io/snapshot-set-size',
   /** The label that marks a staging pod. */
   staging: 'stateful-apps.io/staging',
   /** Tells a provisioner where the first pod will run. The scheduler usually sets it. */
