@@ -732,6 +732,7 @@ export {
   expansionPatch,
   finalizersPatch,
   patchOf,
+  schedulePatch,
   type PatchRequest,
   pauseRolloutsPatch,
   selectorPatch,

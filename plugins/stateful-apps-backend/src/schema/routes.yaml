@@ -406,6 +406,7 @@ paths:
               - snapshot-volumes
               - delete-snapshot
               - restore-volumes
+              - set-schedule
               - update
               - upgrade
               - renew-certificate
@@ -467,6 +468,11 @@ paths:
           allowReserved: true
           description: For add-storage. The default is the cluster's default StorageClass.
           schema: { type: string, maxLength: 253 }
+        - name: schedule
+          in: query
+          allowReserved: true
+          description: For set-schedule, an interval such as 6h, a cron expression in UTC, or off.
+          schema: { type: string, maxLength: 200 }
         - name: image
           in: query
           allowReserved: true
@@ -2246,6 +2252,13 @@ components:
           properties:
             repair: { enum: [rescue-claim, delete-claim] }
             claim: { type: string, maxLength: 253 }
+        - type: object
+          description: Sets the schedule of a Consul's backups, or of another app's snapshots.
+          additionalProperties: false
+          required: [repair, schedule]
+          properties:
+            repair: { const: set-schedule }
+            schedule: { type: string, maxLength: 200 }
         - type: object
           description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
           additionalProperties: false

@@ -39,6 +39,7 @@ import { recoverPeers } from './recoverPeers';
 import { removeRescue } from './rescuePod';
 import { restoreSnapshot } from './restoreSnapshot';
 import { saveData, saveSnapshot } from './saveData';
+import { setSchedule } from './setSchedule';
 import { verify } from './verify';
 import { verifyCopy } from './verifyCopy';
 
@@ -61,6 +62,7 @@ export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'delete-claim': deleteClaim,
   'give-up-hosts': giveUpHosts,
   'change-set': changeSet,
+  'set-schedule': setSchedule,
   'check-restore': checkRestore,
   'safety-backup': takeSafetyBackup,
   'restore-backup': restoreBackup,
