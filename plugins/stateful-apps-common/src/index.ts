@@ -277,6 +277,9 @@ export {
   type TurnView,
   type UpdateStrategy,
   type Verdict,
+  PROTECTION_STATES,
+  type Protection,
+  type ProtectionState,
   type VolumeSwap,
   type VolumeView,
 } from './model';

@@ -14,6 +14,10 @@ export {
 } from './adminNotices';
 /** @internal */
 export { advise, overviewOf } from './advise/advise';
+export {
+  NO_SNAPSHOT_CRDS,
+  toolEvidenceLeftMs,
+} from './assess/protection/snapshotEvidence';
 /** @internal */
 export {
   ANNOTATION_FIELD_MANAGERS,

@@ -70,6 +70,14 @@ paths:
               maxItems: 50,
               items: { type: string, maxLength: 253, format: dns-subdomain },
             }
+        - name: protection
+          in: query
+          allowReserved: true
+          description: Only apps in one of these protection states.
+          schema:
+            type: array
+            maxItems: 50
+            items: { $ref: '#/components/schemas/ProtectionState' }
         - name: singleCopy
           in: query
           allowReserved: true
@@ -122,6 +130,7 @@ paths:
                 usage,
                 backup,
                 changed,
+                protection,
               ]
             default: state
         - name: order
@@ -1867,6 +1876,7 @@ components:
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/MemberView' }
+        protection: { $ref: '#/components/schemas/Protection' }
         hasSingleCopy:
           description: Some data has one copy, or none that outlives its pod, and no snapshot or backup from the last 30 days.
           type: boolean

@@ -23,6 +23,7 @@ export * from './operation';
 export * from './outage';
 export * from './podStart';
 export * from './probe';
+export * from './protection';
 export * from './raftRecord';
 export * from './reasonTraits';
 export * from './recovery';
