@@ -3,6 +3,7 @@ import {
   AppView,
   HEALTH_STATES,
   HealthState,
+  ProtectionState,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   StatefulSetFacts,
@@ -25,6 +26,15 @@ const STATE_VALUES: Record<HealthState, number> = {
   healthy: 0,
   healing: 1,
   'needs-person': 2,
+};
+
+/** Ordered like `STATE_VALUES`, so that 0 needs no attention. */
+const PROTECTION_VALUES: Record<ProtectionState, number | undefined> = {
+  'no-data': undefined,
+  unknown: NO_VALUE,
+  protected: 0,
+  unprotected: 1,
+  failing: 2,
 };
 
 export interface AppSources {
@@ -84,6 +94,18 @@ export function appGauges(sources: AppSources): Gauge[] {
       },
     },
     {
+      name: 'stateful_apps.app.protection',
+      description:
+        '0 for Protected, 1 for Unprotected, 2 for Failing, -1 for Unknown. No series for an app without data.',
+      read() {
+        const isCurrent = currentApps(sources);
+        return perApp(({ view: { ref, protection } }) => {
+          const value = PROTECTION_VALUES[protection?.state ?? 'unknown'];
+          return value === undefined || isCurrent(ref) ? value : NO_VALUE;
+        });
+      },
+    },
+    {
       name: 'stateful_apps.failure_tolerance',
       description:
         'Members that can fail before writes stop. 0 without a leader, -1 if unknown.',
@@ -136,13 +158,10 @@ export function appGauges(sources: AppSources): Gauge[] {
 }
 
 /**
- * Returns the state of a view as of this scrape. A silent API server leaves its
- * watches open, so a stored view can still be healthy.
+ * Whether an app's view is current as of this scrape. A silent API server leaves
+ * its watches open, so a stored view can still be healthy.
  */
-function currentStates({
-  fleet,
-  clock,
-}: AppSources): (view: AppView) => HealthState {
+function currentApps({ fleet, clock }: AppSources): (ref: AppRef) => boolean {
   const known = new Map<string, boolean>();
   const isCurrent = (cluster: string, namespace?: string) => {
     const key = `${namespace ?? '*'}/${cluster}`;
@@ -150,12 +169,14 @@ function currentStates({
       const watcher = fleet.clusters().get(cluster)?.watcher;
       known.set(key, watchAge(watcher, clock, namespace) === 0);
     }
-    return known.get(key);
+    return known.get(key)!;
   };
-  return ({ ref, verdict }) =>
-    isCurrent(ref.cluster) || isCurrent(ref.cluster, ref.namespace)
-      ? verdict.state
-      : 'unknown';
+  return ref => isCurrent(ref.cluster) || isCurrent(ref.cluster, ref.namespace);
+}
+
+function currentStates(sources: AppSources): (view: AppView) => HealthState {
+  const isCurrent = currentApps(sources);
+  return ({ ref, verdict }) => (isCurrent(ref) ? verdict.state : 'unknown');
 }
 
 function countApps(sources: AppSources): Sample[] {

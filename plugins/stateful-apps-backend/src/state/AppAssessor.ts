@@ -5,6 +5,7 @@ import {
   completedSet,
   ObjectMetadata,
   overviewOf,
+  toolEvidenceLeftMs,
   PodFacts,
   StatefulSetFacts,
   emptiedByRestore,
@@ -172,6 +173,7 @@ export class AppAssessor {
       app.scheduleWithOthers(
         this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : LAGGING_MS,
       );
+    app.scheduleWithOthers(toolEvidenceLeftMs(context));
     this.sources.causes?.observe(inputs, view);
     return {
       inputs,

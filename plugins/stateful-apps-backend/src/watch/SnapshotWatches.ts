@@ -2,6 +2,7 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   grantFix,
   namedClaims,
+  NO_SNAPSHOT_CRDS,
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -68,7 +69,7 @@ export class SnapshotWatches {
     { state, message, isAbsent }: ReflectorState,
     namespace: string,
   ): string | undefined {
-    if (isAbsent) return 'The cluster has no VolumeSnapshot CRDs.';
+    if (isAbsent) return NO_SNAPSHOT_CRDS;
     if (state === 'live' || state === 'partial') return undefined;
     if (state !== 'forbidden') return `VolumeSnapshots are unknown: ${message}`;
     const fix = grantFix('read-snapshots', {

@@ -40,7 +40,6 @@ export const volumesMessages = {
     omitted:
       'Older snapshots that are not listed: {{total}}. See them with kubectl get volumesnapshot.',
     last: 'Last snapshot',
-    fleet: 'Snapshot:',
     setName: 'Snapshot name',
     setNameHelp: "Optional. Default: today's date.",
   },
