@@ -163,7 +163,11 @@ export { findMissingData } from './backups/missingData';
 /** @internal */
 export { isForeignBackup } from './backups/ownership';
 /** @internal */
-export { expiredBackups, type RetentionPolicy } from './backups/retention';
+export {
+  expiredBackups,
+  type RetentionPolicy,
+  type RetentionTiers,
+} from './backups/retention';
 /** @internal */
 export {
   type BackupSchedule,
@@ -604,6 +608,25 @@ export { checkPodOf } from './repair/operations/settings/upgrade';
 export { isPaced } from './repair/operations/shared/pacedRollout';
 /** @internal */
 export { awaitsHandBack } from './repair/operations/shared/storageSteps';
+/** @internal */
+export {
+  expiredSnapshots,
+  knowsSnapshots,
+  unusedSnapshots,
+} from './repair/operations/snapshots/expiredSnapshots';
+/** @internal */
+export {
+  planScheduledSet,
+  type ScheduledSetPlan,
+} from './repair/operations/snapshots/planScheduledSet';
+/** @internal */
+export {
+  outcomeOfSet,
+  scheduledSetName,
+  scheduledSets,
+  SET_SPACING_MS,
+  type SetOutcome,
+} from './repair/operations/snapshots/scheduledSets';
 /** @internal */
 export { withAppResources } from './repair/operations/snapshots/staging';
 /** @internal */

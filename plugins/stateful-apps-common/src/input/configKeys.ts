@@ -78,6 +78,10 @@ export const CONFIG_KEYS: ConfigKeys = {
       credentials: keys('accessKeyId', 'secretAccessKey'),
     },
   },
+  snapshots: {
+    ...keys('enabled', 'schedule'),
+    retention: keys('last', 'daily', 'weekly'),
+  },
   notifications: keys('enabled', 'delay'),
   ownership: keys(
     'gracePeriod',
