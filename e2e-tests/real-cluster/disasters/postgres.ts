@@ -41,12 +41,12 @@ async function deploy(app: OwnedApp, owner?: string): Promise<void> {
   await app.ready();
 }
 
-/** Starts PostgreSQL, writes rows and takes the recommended snapshot. */
+/** Starts PostgreSQL, writes rows and takes a snapshot. */
 export function saved(app: OwnedApp): Promise<void> {
   return app.step('the only copy gets a snapshot', async () => {
     await deploy(app);
     await sql(app, 'create table orders as select generate_series(1, 1000)');
-    await app.operate(await app.recommended('SingleCopy'));
+    await app.operate({ repair: 'snapshot-volumes' });
   });
 }
 
