@@ -49,6 +49,7 @@ import { RecoveryChecks } from './repair/recovery/RecoveryChecks';
 import { RecoveryResults } from './repair/recovery/RecoveryResults';
 import { RepairTraces } from './repair/RepairTraces';
 import { readRepairSettings } from './repair/settings';
+import { expireCopies } from './repair/volumes/expireCopies';
 import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
 import { withPodStart } from './repair/withPodStart';
 import { withSnapshotToken } from './repair/withSnapshotToken';
@@ -235,6 +236,7 @@ export async function start(
         withVolumeFacts(new NodeLeases({ gateway, clock }), {
           gateway,
           fleet,
+          config: deps.config,
         }),
         deps,
       ),
@@ -352,6 +354,7 @@ export async function start(
     apps,
   });
   void recoveryChecks.runUnattended(shutdown.signal);
+  void expireCopies({ ...deps, fleet, settings }, shutdown.signal);
   const trends = new TrendsService({
     ...deps,
     ...access,

@@ -255,6 +255,7 @@ export {
   type SetupView,
   type SetView,
   type SiblingView,
+  type SnapshotCopyView,
   type SnapshotCounts,
   type SnapshotsView,
   type SnapshotView,

@@ -415,6 +415,8 @@ paths:
               - snapshot-volumes
               - delete-snapshot
               - restore-volumes
+              - copy-snapshot
+              - delete-copy
               - set-schedule
               - update
               - upgrade
@@ -500,7 +502,7 @@ paths:
         - name: snapshot
           in: query
           allowReserved: true
-          description: For restore-volumes and delete-snapshot, the name of a set or a VolumeSnapshot.
+          description: For restore-volumes, copy-snapshot and delete-snapshot, the name of a set or a VolumeSnapshot.
           schema: { type: string, maxLength: 253 }
         - name: claim
           in: query
@@ -2284,6 +2286,20 @@ components:
           properties:
             repair: { const: delete-snapshot }
             snapshot: { type: string, maxLength: 253 }
+        - type: object
+          description: Mounts one replica's data from a set or a VolumeSnapshot in a separate pod, for 24 hours. The default replica is the first in the set.
+          additionalProperties: false
+          required: [repair, snapshot]
+          properties:
+            repair: { const: copy-snapshot }
+            snapshot: { type: string, maxLength: 253 }
+            ordinal: { $ref: '#/components/schemas/Count' }
+        - type: object
+          description: Deletes the pod that copy-snapshot created, and its PVCs.
+          additionalProperties: false
+          required: [repair]
+          properties:
+            repair: { const: delete-copy }
         - type: object
           description: Restores a set or a VolumeSnapshot in place, and keeps the replaced volumes.
           additionalProperties: false
