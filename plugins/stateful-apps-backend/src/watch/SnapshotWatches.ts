@@ -42,10 +42,13 @@ export class SnapshotWatches {
     const state = this.#stateOf('volumesnapshots', namespace);
     if (!state || state.state === 'loading') return undefined;
     const unreadable = this.#whyUnreadable(state, namespace);
-    if (unreadable) return { items: [], unreadable };
+    const copyClaims = store.copyClaimsOf(set);
+    const copy = copyClaims.length > 0 && { copyClaims };
+    if (unreadable) return { items: [], unreadable, ...copy };
     const hasClasses = this.#stateOf('volumesnapshotclasses')?.state === 'live';
     return {
       items: store.snapshotsOf(set),
+      ...copy,
       ...(hasClasses && { classes: [...store.all('volumesnapshotclasses')] }),
     };
   }

@@ -40,6 +40,7 @@ export * from './serverViews';
 export * from './services';
 export * from './setup';
 export * from './scheduling';
+export * from './snapshotCopy';
 export * from './snapshots';
 export * from './timeline';
 export * from './trends';

@@ -110,6 +110,8 @@ export interface UpdateStrategy {
  *   is bound to it.
  * - `reschedule-pod`: deletes the pod if it is Pending on a node that cannot mount
  *   one of these PersistentVolumes.
+ * - `create-copy`: creates a pod whose ephemeral volumes are filled from
+ *   snapshots, and deletes it again if it gets no PVCs. `delete-copy` deletes it.
  * - `check-image`: pulls the image in a temporary pod. With `withConfig`, it
  *   also starts Consul there with the servers' configuration.
  * - `prove-image`: starts a scratch pod on the image, checks the step from these
@@ -248,6 +250,13 @@ export type RepairAction =
       manifests: Array<{ metadata: { name: string } }>;
       sync: Array<PodPin & { container: string; dataPath: string }>;
     }
+  | {
+      type: 'create-copy';
+      manifest: { metadata: { name: string } };
+      /** The PVCs that Kubernetes creates for the pod. */
+      claims: string[];
+    }
+  | { type: 'delete-copy'; pod: string; podUid: string }
   | {
       type: 'delete-snapshots';
       snapshots: Array<{ name: string; uid: string }>;

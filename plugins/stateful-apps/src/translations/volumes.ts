@@ -34,6 +34,7 @@ export const volumesMessages = {
     otherTool: 'from another tool',
     foreign: 'from an earlier StatefulSet of this name',
     restore: 'Restore',
+    copy: 'Open a copy',
     restoreAll: 'Restore all',
     deleteSet: 'Delete set',
     showOlder: 'Show older snapshots',
@@ -42,6 +43,15 @@ export const volumesMessages = {
     last: 'Last snapshot',
     setName: 'Snapshot name',
     setNameHelp: "Optional. Default: today's date.",
+  },
+  copy: {
+    title: 'Copy',
+    source: 'Pod {{pod}} has the data of {{replica}} from {{snapshot}}.',
+    provisioning: 'It starts once the storage has restored its volumes.',
+    deleting: 'It is being deleted.',
+    expires: 'It expires at {{time}}, with whatever you save there.',
+    enter: 'Open a shell in the copy',
+    copyCommand: 'Copy the command',
   },
   replaced: {
     title: 'Replaced volumes',

@@ -15,6 +15,7 @@ import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { verifyRestore } from '../restore/verifyRestore';
 import { createClaims, expandClaims } from '../volumes/claims';
+import { createCopy, deleteCopy } from '../volumes/copies';
 import { growClaims } from '../volumes/growClaims';
 import { reserveVolumes } from '../volumes/prepareSwap';
 import { recreateSet } from '../volumes/recreateSet';
@@ -88,6 +89,8 @@ export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'reschedule-pod': reschedulePod,
   'take-snapshots': takeSnapshots,
   'delete-snapshots': deleteSnapshots,
+  'create-copy': createCopy,
+  'delete-copy': deleteCopy,
   'stage-volumes': stageVolumes,
   'reserve-volumes': reserveVolumes,
   'swap-volumes': swapVolumes,
