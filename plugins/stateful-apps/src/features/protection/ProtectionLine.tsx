@@ -79,7 +79,10 @@ export function ProtectionLine(props: {
           {t('fleet.protection.newest')} <Age instant={newestAt} />
         </div>
       )}
-      {NOT_PROTECTED.includes(state) && <SetSchedule app={app} />}
+      {/* The tab also offers to change a working schedule, or to turn it off. */}
+      {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
+        <SetSchedule app={app} />
+      )}
     </div>
   );
 }
