@@ -281,6 +281,8 @@ export interface Config {
       enabled?: boolean;
       /** For apps without the annotation `stateful-apps.io/backup-schedule`: an interval such as `6h`, a cron expression in UTC, or `off`. Default: `off`. */
       schedule?: string;
+      /** The image for copies of etcd, and of apps whose image is not well known. It must have `sleep`. Default: the app's image. */
+      copyImage?: string;
       /** Which scheduled sets of each app are kept. */
       retention?: {
         /** Keeps this many of the newest sets. At least 1. Default: `2`. */

@@ -11,7 +11,7 @@ import { failuresOf } from '../Run';
 import { eventually } from '../settle';
 import { OwnedApp } from './OwnedApp';
 
-function sql(app: OwnedApp, query: string): Promise<string> {
+export function sql(app: OwnedApp, query: string): Promise<string> {
   return eventually(
     90_000,
     () =>
@@ -29,7 +29,7 @@ function sql(app: OwnedApp, query: string): Promise<string> {
   );
 }
 
-async function deploy(app: OwnedApp, owner?: string): Promise<void> {
+export async function deploy(app: OwnedApp, owner?: string): Promise<void> {
   const text = await readFile(
     join(app.run.checkout, 'e2e-tests/real-cluster/manifests/postgres.yaml'),
     'utf8',

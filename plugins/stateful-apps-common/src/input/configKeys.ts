@@ -79,6 +79,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     },
   },
   snapshots: {
+    copyImage: true,
     ...keys('enabled', 'schedule'),
     retention: keys('last', 'daily', 'weekly'),
   },
