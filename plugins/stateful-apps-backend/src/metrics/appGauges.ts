@@ -47,7 +47,7 @@ export interface AppSources {
   clock: Clock;
 }
 
-/** The gauges about apps. Only the state has a series for every app, because a cluster can have 10,000 StatefulSets. */
+/** The gauges about apps. Only the state and the protection have a series for every app, because a cluster can have 10,000 StatefulSets. */
 export function appGauges(sources: AppSources): Gauge[] {
   const { store, backups, clock } = sources;
   const perApp = (
