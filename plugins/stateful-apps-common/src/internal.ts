@@ -14,6 +14,7 @@ export {
 } from './adminNotices';
 /** @internal */
 export { advise, overviewOf } from './advise/advise';
+/** @internal */
 export {
   NO_SNAPSHOT_CRDS,
   toolEvidenceLeftMs,
