@@ -42,7 +42,6 @@ function remedyOf(
           ? 'save snapshots with these commands, and store them securely: they contain all keys and tokens. With ACLs, put a management token in CONSUL_HTTP_TOKEN.'
           : "back the data up with the app's own tools."
       }`,
-      where: "In the app's storage or in Backstage's config.",
       ...(isConsul && { commands: commandsByHand(subject) }),
     };
   }

@@ -60,7 +60,7 @@ function whyNotOnClaims(context: AssessContext): string | undefined {
     claims.length > 0 ? offClaims.find(it => it.holdsData) : offClaims[0];
   return (
     volume &&
-    `No snapshot can save ${volume.name}, which is on no PVC. Move the data to a PVC. ${unlessCache}`
+    `"${volume.name}" is not on a PVC, so no snapshot can save it. Move the data to a PVC. ${unlessCache}`
   );
 }
 
@@ -97,7 +97,7 @@ function doubtAbout(
   if (isSplit && !snapshots.every(it => it.isOfStoppedApp))
     return `A replica's data is on several PVCs, which were saved at different moments. Use the app's own backup tool. If only one PVC has data, ${stateVolumes}`;
   return offClaims.length > 0
-    ? `The PVCs have snapshots, but ${offClaims[0].name} may hold data too, and is on no PVC. If it holds none, ${stateVolumes}`
+    ? `The PVCs have snapshots, but "${offClaims[0].name}" may hold data too, and is not on a PVC. If it holds none, ${stateVolumes}`
     : undefined;
 }
 

@@ -1,35 +1,5 @@
 import { loadFixture } from '../../../__fixtures__';
-import { withSnapshots } from '../../../repair/__testUtils__/withSnapshots';
 import { assessApp } from '../../assessApp';
-
-it('offers the newest snapshot from before a page was lost', () => {
-  const inputs = loadFixture('web-same-page');
-  const at = (hours: number) =>
-    new Date(Date.parse(inputs.now) + hours * 3_600_000).toISOString();
-  Object.assign(inputs.probes.get(inputs.pods[1].uid)!, { status: 403 });
-  for (const claim of inputs.claims) claim.creationTimestamp = at(-9);
-  const { items } = withSnapshots(inputs).snapshots!;
-  inputs.snapshots!.items = Object.entries({
-    old: -3,
-    good: -2,
-    bad: -0.5,
-  }).flatMap(([set, hours]) =>
-    items.map(it => ({
-      ...it,
-      set,
-      name: `${it.claim}-${set}`,
-      takenAt: at(hours),
-    })),
-  );
-  const previous = assessApp(inputs, 1);
-  previous.identities[1].since = at(-1);
-
-  const { verdict } = assessApp({ ...inputs, previous }, 2);
-
-  expect(verdict.next?.requests).toEqual([
-    { repair: 'restore-volumes', snapshot: 'good', ordinal: 1 },
-  ]);
-});
 
 describe('replicas that serve the same page', () => {
   function reasons(change: (inputs: ReturnType<typeof loadFixture>) => void) {

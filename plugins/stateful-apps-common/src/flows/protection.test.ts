@@ -1,12 +1,15 @@
-import { annotated, chartApp } from '../../__testUtils__/chartApp';
-import { advise, overviewOf } from '../../advise/advise';
-import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
-import { loadFixture } from '../../testUtils';
-import { createContext } from '../createContext';
-import { summarizeApp } from '../views/summarizeApp';
-import { assessApp } from '../assessApp';
-import { singleCopies } from '../volumes/copies';
-import { NO_SNAPSHOT_CRDS, toolEvidenceLeftMs } from './snapshotEvidence';
+import { annotated, chartApp } from '../__testUtils__/chartApp';
+import { advise, overviewOf } from '../advise/advise';
+import { withSnapshots } from '../repair/__testUtils__/withSnapshots';
+import { loadFixture } from '../testUtils';
+import { createContext } from '../assess/createContext';
+import { summarizeApp } from '../assess/views/summarizeApp';
+import { assessApp } from '../assess/assessApp';
+import { singleCopies } from '../assess/volumes/copies';
+import {
+  NO_SNAPSHOT_CRDS,
+  toolEvidenceLeftMs,
+} from '../assess/protection/snapshotEvidence';
 
 const HOUR = 3_600_000;
 const VELERO = { metadata: annotated('snapshots', 'Velero') };
@@ -200,4 +203,33 @@ it.each([
   expect(protection(app).state).toBe('unprotected');
   expect(overviewOf(app).adviceReasons ?? []).not.toContain('NoBackup');
   expect(advise(app).annotationError).toBeUndefined();
+});
+
+it('offers the newest snapshot from before a page was lost', () => {
+  const inputs = loadFixture('web-same-page');
+  const at = (hours: number) =>
+    new Date(Date.parse(inputs.now) + hours * 3_600_000).toISOString();
+  Object.assign(inputs.probes.get(inputs.pods[1].uid)!, { status: 403 });
+  for (const claim of inputs.claims) claim.creationTimestamp = at(-9);
+  const { items } = withSnapshots(inputs).snapshots!;
+  inputs.snapshots!.items = Object.entries({
+    old: -3,
+    good: -2,
+    bad: -0.5,
+  }).flatMap(([set, hours]) =>
+    items.map(it => ({
+      ...it,
+      set,
+      name: `${it.claim}-${set}`,
+      takenAt: at(hours),
+    })),
+  );
+  const previous = assessApp(inputs, 1);
+  previous.identities[1].since = at(-1);
+
+  const { verdict } = assessApp({ ...inputs, previous }, 2);
+
+  expect(verdict.next?.requests).toEqual([
+    { repair: 'restore-volumes', snapshot: 'good', ordinal: 1 },
+  ]);
 });
