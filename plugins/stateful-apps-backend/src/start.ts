@@ -15,6 +15,7 @@ import { createBackups } from './backups/createBackups';
 import { BackupRuns } from './backups/runs/BackupRuns';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
 import { readBackupSettings, readIntendedBackups } from './backups/settings';
+import { readSnapshotSettings } from './backups/volumes/settings';
 import { CreatedApps } from './create/CreatedApps';
 import { readCreateSettings } from './create/settings';
 import { createAppAccess, createService } from './createServices';
@@ -136,7 +137,14 @@ export async function start(
   const backupSettings = readBackupSettings(deps.config);
   backupSettings.disabled =
     boundary.summaryOf('backup') ?? backupSettings.disabled;
-  const backupStatuses = new BackupStatuses(backupSettings);
+  const settings = readRepairSettings(deps.config, {
+    isDatabaseInMemory: await retry.run(() => isInMemory(knex)),
+  });
+  settings.off = boundary.summaryOf('repair') ?? settings.off;
+  const snapshotSettings = readSnapshotSettings(deps.config, settings);
+  snapshotSettings.disabled =
+    boundary.summaryOf('snapshots') ?? snapshotSettings.disabled;
+  const backupStatuses = new BackupStatuses(backupSettings, snapshotSettings);
   const createSettings = readCreateSettings(deps.config);
   createSettings.fault = boundary.summaryOf('create');
   createSettings.off = createSettings.fault ?? createSettings.off;
@@ -188,10 +196,6 @@ export async function start(
   });
   teardown.add(() => clusters.stop());
   teardown.add(claimRecords.start(ref => clusters.isGone(ref)));
-  const settings = readRepairSettings(deps.config, {
-    isDatabaseInMemory: await retry.run(() => isInMemory(knex)),
-  });
-  settings.off = boundary.summaryOf('repair') ?? settings.off;
   const named = configuredClusters(given.config.getOptional('statefulApps'));
   const adminAlerts = new AdminAlerts({
     ...deps,
@@ -204,6 +208,9 @@ export async function start(
     ...access,
     settings: backupSettings,
     statuses: backupStatuses,
+    snapshotSettings,
+    fleet,
+    volumeFacts: withVolumeFacts({ addTo: async it => it }, { gateway, fleet }),
     repairSettings: settings,
     isRetired: cluster => fleet.isUnlisted(cluster) && !named.has(cluster),
     backupStore,

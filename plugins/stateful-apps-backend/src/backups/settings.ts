@@ -91,10 +91,44 @@ function disabled(reason: string): BackupSettings {
   return { disabled: reason, clusters: new Map(), warnings: [] };
 }
 
-function readSchedule(config: Config, key: string): Schedule | undefined {
+export function readSchedule(
+  config: Config,
+  key: string,
+): Schedule | undefined {
   const value = config.getOptional(key);
   if (value === undefined || value === null) return undefined;
   return toSchedule(textOf(value) ?? JSON.stringify(value), 'config');
+}
+
+export function readCount(
+  config: Config,
+  key: string,
+  minimum: number,
+): number | undefined {
+  const value = config.getOptionalNumber(key);
+  if (value !== undefined && !(Number.isInteger(value) && value >= minimum)) {
+    throw new Error(
+      `${key} is ${value}. Use a whole number of at least ${minimum}.`,
+    );
+  }
+  return value;
+}
+
+/** Returns `policy`, unless the config has another rule. A mistyped rule would silently delete what it was meant to keep. */
+export function requireRules<T extends object>(
+  config: Config,
+  key: string,
+  policy: T,
+): T {
+  const rules = Object.keys(policy);
+  const unknown = config
+    .getOptionalConfig(key)
+    ?.keys()
+    .find(name => !rules.includes(name));
+  if (!unknown) return policy;
+  throw new Error(
+    `${key}.${unknown} is not a retention rule. Use ${rules.slice(0, -1).join(', ')} or ${rules.at(-1)}.`,
+  );
 }
 
 /** The keys of Backstage's task schedules. Only `frequency` has an effect here. */
@@ -133,7 +167,7 @@ export function describeAmbiguity(
   return `${setting}: ${warning} Until then, retention keeps all earlier backups.`;
 }
 
-function warningOf(schedule: Schedule | undefined): string | undefined {
+export function warningOf(schedule: Schedule | undefined): string | undefined {
   return schedule && 'warning' in schedule.parsed
     ? schedule.parsed.warning
     : undefined;
@@ -188,7 +222,7 @@ function checkCron(
 
 /** The annotation overrides the config. */
 export function scheduleOf(
-  settings: BackupSettings,
+  settings: Pick<BackupSettings, 'schedule'>,
   set: StatefulSetFacts,
 ): Schedule | undefined {
   const annotation = set.annotations[ANNOTATION_BACKUP_SCHEDULE] ?? '';

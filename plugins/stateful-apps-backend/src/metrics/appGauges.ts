@@ -66,10 +66,6 @@ export function appGauges(sources: AppSources): Gauge[] {
       };
       return [[measured, attributes]];
     });
-  const perConsulApp = (value: (record: AppRecord) => number | undefined) =>
-    perApp(record =>
-      record.view.kind === 'consul' ? value(record) : undefined,
-    );
   return [
     {
       name: 'stateful_apps.apps',
@@ -136,11 +132,11 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.backup.age_seconds',
       description:
-        'Time since the newest verified backup, except uploads. -1 if none is known.',
+        'Time since the newest verified backup, except uploads, or the newest complete scheduled snapshot set. -1 if none is known.',
       unit: 's',
       read: () =>
-        perConsulApp(({ view, statefulSet }) => {
-          const known = backups.of(view.ref, statefulSet);
+        perApp(record => {
+          const known = backupsOf(record, backups);
           if (!known) return undefined;
           const lastAt = known.status?.lastAt;
           if (lastAt === undefined) return NO_VALUE;
@@ -151,8 +147,8 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.backup.ok',
       description:
-        '1 if backups work, 0 if the latest failed or is overdue. With a schedule, also 0 if none exists or the status is unreadable for 5 minutes. Otherwise -1.',
-      read: () => perConsulApp(record => backupOk(record, sources)),
+        '1 if backups or scheduled snapshots work, 0 if the latest failed or is overdue. With a schedule, also 0 if none exists or the status is unreadable for 5 minutes. Otherwise -1.',
+      read: () => perApp(record => backupOk(record, sources)),
     },
   ];
 }
@@ -194,14 +190,32 @@ function countApps(sources: AppSources): Sample[] {
   );
 }
 
+/** Consul's backups, or another app's snapshot schedule. Storage that the default schedule skips has none. */
+function backupsOf({ view, statefulSet }: AppRecord, backups: BackupStatuses) {
+  if (view.kind === 'consul') return backups.of(view.ref, statefulSet);
+  const {
+    state = 'off',
+    status,
+    unsupported,
+  } = backups.snapshotScheduleOf(view.ref, statefulSet) ?? {};
+  if (state === 'off' || (unsupported && status?.state === 'none'))
+    return undefined;
+  return { status, isScheduled: state === 'active' };
+}
+
 /** `undefined` if backups are disabled for the app. */
 function backupOk(
-  { view, statefulSet }: AppRecord,
+  record: AppRecord,
   { backups, missesBackups, clock }: AppSources,
 ): number | undefined {
-  if (statefulSet.replicas > 0 && missesBackups?.(view.ref, statefulSet))
+  const { view, statefulSet } = record;
+  if (
+    view.kind === 'consul' &&
+    statefulSet.replicas > 0 &&
+    missesBackups?.(view.ref, statefulSet)
+  )
     return 0;
-  const known = backups.of(view.ref, statefulSet);
+  const known = backupsOf(record, backups);
   if (!known) return undefined;
   const state = known.status?.state;
   if (state === 'failed' || state === 'overdue') return 0;

@@ -18,6 +18,7 @@ import {
 } from '../backups/repository/createBackupStorage';
 import { Keyring } from '../backups/repository/Keyring';
 import { readBackupSettings } from '../backups/settings';
+import { readSnapshotSettings } from '../backups/volumes/settings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
@@ -146,6 +147,15 @@ const SECTIONS: readonly Section[] = [
         retention: { last: Number.MAX_SAFE_INTEGER, safetyDays: CENTURY_DAYS },
       },
     }),
+  },
+  {
+    feature: 'snapshots',
+    read(config) {
+      requireContent(config, 'snapshots.retention');
+      readSnapshotSettings(config, { clusters: new Map(), backupKey: '' });
+    },
+    limits: /^snapshots\.retention/,
+    closed: () => ({ snapshots: {} }),
   },
   {
     feature: 'history-retention',

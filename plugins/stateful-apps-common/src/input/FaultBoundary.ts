@@ -12,6 +12,7 @@ export const FAULT_EFFECTS = {
   repair: 'Repairs are disabled',
   backup: 'Backups are disabled',
   'backup-retention': 'No backup expires',
+  snapshots: 'Scheduled snapshots are disabled',
   'history-retention': 'No history expires',
   notifications: 'Notifications are disabled',
   catalog: 'Components and templates in the catalog are not updated',

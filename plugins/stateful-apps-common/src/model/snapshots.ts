@@ -1,5 +1,6 @@
 import { BackupStatus } from './backup';
 import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
+import { SnapshotCopyView } from './snapshotCopy';
 
 export interface VolumeSnapshotFacts extends ObjectFacts {
   /** The PVC that it was taken from. Absent for a pre-provisioned snapshot. */
@@ -56,7 +57,7 @@ export interface SnapshotScheduleInputs {
   status?: BackupStatus;
   /** Why the last run failed, while `status` is `failed`. */
   lastError?: string;
-  /** Set if the default schedule skips the app: what its storage lacks. `status` is then `none`. */
+  /** Set if the default schedule skips the app, or a PVC with its data: what the storage lacks. */
   unsupported?: string;
 }
 
@@ -65,6 +66,8 @@ export interface SnapshotInputs {
   items: VolumeSnapshotFacts[];
   /** The snapshots, of any app, that its pending and future PVCs are filled from. */
   sources?: VolumeSnapshotFacts[];
+  /** The PVCs of the whole namespace that wait to be filled from a snapshot. Set only to delete snapshots. */
+  pendingClaims?: ClaimFacts[];
   /** Absent if they cannot be read. */
   classes?: VolumeSnapshotClassFacts[];
   /** Why the VolumeSnapshots cannot be read, in one sentence with its fix. */
@@ -73,6 +76,10 @@ export interface SnapshotInputs {
   inherited?: string[];
   /** The VolumeSnapshot that a request names, if it is not among `items`. Set only for plans. */
   requested?: VolumeSnapshotFacts;
+  /** The PVCs of the app's copy. */
+  copyClaims?: ClaimFacts[];
+  /** `statefulApps.snapshots.copyImage`. Set only for plans. */
+  copyImage?: string;
 }
 
 /** One VolumeSnapshot. It is crash-consistent, and not a verified backup. @public */
@@ -107,6 +114,8 @@ export interface SnapshotsView {
   newestAt?: string;
   /** Set for apps that are not restored from snapshots: why, and what to use instead. */
   notRestored?: string;
+  /** The pod that `copy-snapshot` created, until its PVCs are gone. */
+  copy?: SnapshotCopyView;
 }
 
 /** The replacement of one PVC's volume. @public */
