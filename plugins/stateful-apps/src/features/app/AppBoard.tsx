@@ -268,7 +268,7 @@ function AppBoardBody(
       </Headline>
       <OpenRepair view={view} repairs={repairs} />
       <ProtectionLine
-        app={view.ref}
+        app={{ ...view.ref, source: view.set.source }}
         protection={view.protection}
         isOutdated={props.isOutdated}
       />

@@ -1,5 +1,6 @@
 import { makeStyles } from '@material-ui/core/styles';
 import {
+  AdviceSource,
   AppRef,
   Protection,
   ProtectionState,
@@ -49,7 +50,7 @@ const useStyles = makeStyles(
 
 /** Whether an app is protected, why, and the button that sets a schedule. */
 export function ProtectionLine(props: {
-  app: AppRef;
+  app: AppRef & { source?: AdviceSource };
   protection?: Protection;
   /** In a table's cell, the reason is a tooltip. */
   isCell?: boolean;
