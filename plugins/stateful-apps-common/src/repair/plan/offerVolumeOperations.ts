@@ -59,10 +59,10 @@ function snapshotOperations({
     const covered = [
       ...new Set(own.flatMap(it => (it.state === 'ready' ? it.ordinal : []))),
     ].sort((a, b) => a - b);
-    if (covered.length > 0 && !notRestored)
-      offers.push(...restores(snapshot, covered));
     for (const ordinal of kind === 'consul' ? [] : covered)
       offers.push({ repair: 'copy-snapshot', snapshot, ordinal });
+    if (covered.length > 0 && !notRestored)
+      offers.push(...restores(snapshot, covered));
     if (own.some(it => it.set && it.state !== 'deleting'))
       offers.push({ repair: 'delete-snapshot', snapshot });
   }

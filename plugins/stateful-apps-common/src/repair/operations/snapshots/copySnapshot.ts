@@ -41,7 +41,8 @@ function containerOf(
   { set, inputs }: AssessContext,
   targets: readonly RestoreTarget[],
 ): CopyParts['container'] | undefined {
-  const { containers = targets[0].slot.pod?.containers ?? [] } =
+  const running = targets[0].slot.pod?.containers.filter(it => !it.init);
+  const { containers = running ?? [] } =
     inputs.controllerRevisions.find(
       it => it.name === set.status.updateRevision,
     ) ?? {};
