@@ -17,6 +17,7 @@ import { AppOwners } from '../auth/owners';
 import { BackupStorage } from '../backups/repository/createBackupStorage';
 import { storeError } from '../backups/repository/BackupFiles';
 import { BackupSettings } from '../backups/settings';
+import { SnapshotSettings } from '../backups/volumes/settings';
 import { readSnapshotSettings } from '../backups/volumes/settings';
 import { CreateSettings } from '../create/settings';
 import { mapLimited } from '../lib/async';
@@ -45,6 +46,7 @@ interface Options extends ClusterCheckOptions {
   createSettings: CreateSettings;
   repairSettings: RepairSettings;
   backupSettings: BackupSettings;
+  snapshotSettings?: SnapshotSettings;
   /** Absent if backups are disabled. */
   storage?: Storage;
   owners?: Pick<AppOwners, 'listUnowned' | 'listMissing'>;
