@@ -376,6 +376,7 @@ export async function start(
     createSettings,
     repairSettings: settings,
     backupSettings,
+    snapshotSettings,
     storage: backups.storage,
     recoveryChecks,
     owners: access.owners,

@@ -23,6 +23,9 @@ const PATH = 'statefulApps.backups';
 
 const DEFAULT_SCHEDULE = '6h';
 
+/** The part of `statefulApps` that has a default schedule. */
+type Section = 'backups' | 'snapshots';
+
 /** A schedule, and where it is set. */
 export interface Schedule {
   text: string;
@@ -157,14 +160,15 @@ function textOf(value: JsonValue | undefined): string | undefined {
 /** Why a schedule probably does not run as it was meant, with the name of its setting. */
 export function describeAmbiguity(
   schedule: Schedule | undefined,
+  section: Section = 'backups',
 ): string | undefined {
   const warning = warningOf(schedule);
   if (!warning) return undefined;
   const setting =
     schedule?.source === 'annotation'
       ? `The annotation ${ANNOTATION_BACKUP_SCHEDULE}`
-      : `${PATH}.schedule`;
-  return `${setting}: ${warning} Until then, retention keeps all earlier backups.`;
+      : `statefulApps.${section}.schedule`;
+  return `${setting}: ${warning} Until then, retention keeps all earlier ${section}.`;
 }
 
 export function warningOf(schedule: Schedule | undefined): string | undefined {
@@ -174,14 +178,14 @@ export function warningOf(schedule: Schedule | undefined): string | undefined {
 }
 
 /** The problems of all schedules in the config, for the log and the setup check. */
-export function scheduleWarnings({
-  schedule,
-  warnings,
-}: BackupSettings): string[] {
+export function scheduleWarnings(
+  { schedule, warnings = [] }: { schedule?: Schedule; warnings?: string[] },
+  section: Section = 'backups',
+): string[] {
   const problem =
     schedule?.parsed.type === 'invalid'
-      ? `${PATH}.schedule is invalid. ${schedule.parsed.error}`
-      : describeAmbiguity(schedule);
+      ? `statefulApps.${section}.schedule is invalid. ${schedule.parsed.error}`
+      : describeAmbiguity(schedule, section);
   return problem ? [...warnings, problem] : warnings;
 }
 

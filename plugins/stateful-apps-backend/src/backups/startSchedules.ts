@@ -17,6 +17,7 @@ import { BackupStates } from './runs/BackupStates';
 import { BackupStatuses } from './runs/BackupStatuses';
 import { RepairActivity } from './runs/RepairActivity';
 import { RunTracker } from './runs/RunTracker';
+import { scheduleWarnings } from './settings';
 import { readInstallationId } from './volumes/installationId';
 import { SnapshotStrategy } from './volumes/SnapshotStrategy';
 import { SnapshotWriter } from './volumes/SnapshotWriter';
@@ -56,6 +57,8 @@ export async function startSchedules(
   const strategies = consul ? [consul] : [];
   if (snapshotSettings.disabled === undefined) {
     const parts = { ...options, installation: await readInstallationId(knex) };
+    for (const warning of scheduleWarnings(snapshotSettings, 'snapshots'))
+      options.logger.warn(warning);
     const writer = new SnapshotWriter(parts);
     strategies.push(new SnapshotStrategy({ ...parts, writer }));
   }

@@ -18,7 +18,7 @@ import {
 } from '../backups/repository/createBackupStorage';
 import { Keyring } from '../backups/repository/Keyring';
 import { readBackupSettings } from '../backups/settings';
-import { readSnapshotSettings } from '../backups/volumes/settings';
+import { readSnapshotRetention } from '../backups/volumes/settings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
@@ -149,13 +149,25 @@ const SECTIONS: readonly Section[] = [
     }),
   },
   {
-    feature: 'snapshots',
+    feature: 'snapshot-retention',
     read(config) {
       requireContent(config, 'snapshots.retention');
-      readSnapshotSettings(config, { clusters: new Map(), backupKey: '' });
+      readSnapshotRetention(config);
     },
     limits: /^snapshots\.retention/,
-    closed: () => ({ snapshots: {} }),
+    closed: ({ snapshots }) => ({
+      snapshots: {
+        ...(snapshots as JsonObject),
+        retention: { last: Number.MAX_SAFE_INTEGER },
+      },
+    }),
+  },
+  {
+    feature: 'snapshots',
+    read: config => config.getOptionalBoolean('statefulApps.snapshots.enabled'),
+    closed: ({ snapshots }) => ({
+      snapshots: { ...(snapshots as JsonObject), enabled: false },
+    }),
   },
   {
     feature: 'history-retention',

@@ -108,44 +108,48 @@ export class SnapshotWriter {
     stuck: readonly VolumeSnapshotFacts[],
     signal: AbortSignal,
   ): Promise<void> {
-    const { repairGateway, auditor, logger } = this.options;
-    const { ref } = app;
-    try {
-      const planned = await this.#deletable(app, stuck);
-      const sets = new Set(planned.map(it => it.set));
-      for (const set of sets) {
-        const snapshots = (await this.#deletable(app, stuck)).filter(
-          it => it.set === set,
-        );
-        if (snapshots.length === 0) continue;
-        const event = await auditor.createEvent({
-          eventId: 'app-backup',
-          severityLevel: 'medium',
-          meta: {
-            actionType: 'expire',
-            app: { ...ref },
-            snapshots: snapshots.map(it => it.name),
-            trigger: 'schedule',
-          },
-        });
-        try {
-          for (const { name, uid } of snapshots)
-            await repairGateway.deleteObject(snapshotRef(ref, name), {
-              uid,
-              signal,
-            });
-        } catch (error) {
-          await event.fail({ error: toError(error) });
-          throw error;
-        }
-        await event.success();
-      }
-    } catch (error) {
-      logger.warn(
-        `Could not delete expired snapshots of ${stringifyAppRef(ref)}.`,
+    const warn = (error: unknown) => {
+      this.options.logger.warn(
+        `Could not delete expired snapshots of ${stringifyAppRef(app.ref)}.`,
         toError(error),
       );
+      return [];
+    };
+    const deletable = () => this.#deletable(app, stuck).catch(warn);
+    for (const set of new Set((await deletable()).map(it => it.set))) {
+      const snapshots = (await deletable()).filter(it => it.set === set);
+      if (snapshots.length > 0)
+        await this.#delete(app.ref, snapshots, signal).catch(warn);
     }
+  }
+
+  async #delete(
+    ref: AppRef,
+    snapshots: readonly VolumeSnapshotFacts[],
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { repairGateway, auditor } = this.options;
+    const event = await auditor.createEvent({
+      eventId: 'app-backup',
+      severityLevel: 'medium',
+      meta: {
+        actionType: 'expire',
+        app: { ...ref },
+        snapshots: snapshots.map(it => it.name),
+        trigger: 'schedule',
+      },
+    });
+    try {
+      for (const { name, uid } of snapshots)
+        await repairGateway.deleteObject(snapshotRef(ref, name), {
+          uid,
+          signal,
+        });
+    } catch (error) {
+      await event.fail({ error: toError(error) });
+      throw error;
+    }
+    await event.success();
   }
 
   async #deletable(

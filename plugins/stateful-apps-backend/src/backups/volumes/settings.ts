@@ -18,7 +18,7 @@ export interface SnapshotSettings {
   repair: RepairSettings;
 }
 
-function readSnapshotRetention(config: Config): RetentionTiers {
+export function readSnapshotRetention(config: Config): RetentionTiers {
   const key = `${PATH}.retention`;
   return requireRules(config, key, {
     last: readCount(config, `${key}.last`, 1) ?? 2,
