@@ -2,6 +2,7 @@ import {
   assessApp,
   COPY_KEYS,
   planRepair,
+  withOperation,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
@@ -28,7 +29,9 @@ describe('volume operations', () => {
     for (const each of inputs.storageClasses) each.allowVolumeExpansion = true;
     for (const each of inputs.persistentVolumes) each.source = 'csi';
     change?.(inputs);
-    const backend = new FakeBackend([assessApp(inputs, 1)]);
+    const backend = new FakeBackend([
+      withOperation({ view: assessApp(inputs, 1), inputs }, {}),
+    ]);
     const plan = planRepair(inputs, { repair: 'expand-volumes', size: '2Gi' })!;
     backend.repairPlan = { ...plan, id: 'plan', asOf: inputs.now };
     server.use(...backend.handlers);
