@@ -123,11 +123,13 @@ export class SnapshotStrategy implements BackupStrategy {
     if (startedAt && startedAt >= dueAt && state.last_error === null) {
       // That run found nothing to save.
       await change({ backup_due_at: dueAfterSet(schedule, state) });
-    } else if (dueAt > now) {
-      const isOwed = seen.hasNewClaim || state.last_error !== null;
-      if (isOwed && this.#earliestStart(state, seen) <= clock.now())
-        await change({ backup_due_at: now });
-    } else await this.#takeIfReady(turn, state, seen);
+      return state;
+    }
+    if (clock.now() < this.#earliestStart(state, seen)) return state;
+    const isOwed = seen.hasNewClaim || state.last_error !== null;
+    const isDue =
+      dueAt <= now || (isOwed && (await change({ backup_due_at: now })));
+    if (isDue) await this.#takeIfReady(turn, state, seen);
     return state;
   }
 
@@ -169,8 +171,11 @@ export class SnapshotStrategy implements BackupStrategy {
     const isOpen = startedAt && state.open_set_run_id;
     // A late set ends its alert only once it is ready.
     if (isOpen && state.notified) return dueAt;
-    const next = isOpen ? dueAfterSet(schedule, state) : dueAt;
-    const at = Math.max(Date.parse(next), this.#earliestStart(state, seen));
+    const earliest = this.#earliestStart(state, seen);
+    // Evaluating a cron expression for every open set would slow each tick.
+    const isLong = isOpen && this.options.clock.now() > earliest;
+    const next = isLong ? dueAfterSet(schedule, state) : dueAt;
+    const at = Math.max(Date.parse(next), earliest);
     return new Date(at).toISOString();
   }
 
