@@ -3,13 +3,18 @@ import { Recorded, RecordedObject } from './Recorded';
 export const SNAPSHOT_API = 'snapshot.storage.k8s.io/v1';
 const DRIVER = 'bench.example.org';
 
-export const SNAPSHOT_CLASS = {
+export const SNAPSHOT_CLASS: RecordedObject = {
   kind: 'VolumeSnapshotClass',
   apiVersion: SNAPSHOT_API,
-  metadata: { name: 'standard', uid: '00000000-0000-4000-8000-000000000000' },
+  metadata: {
+    name: 'standard',
+    uid: '00000000-0000-4000-8000-000000000000',
+    resourceVersion: '1',
+    creationTimestamp: '2026-01-01T00:00:00Z',
+  },
   driver: DRIVER,
   deletionPolicy: 'Delete',
-} as RecordedObject;
+};
 
 export function readyStatus(creationTime: string): object {
   return { creationTime, readyToUse: true, restoreSize: '1Gi' };
@@ -32,6 +37,7 @@ export function withSnapshots(
         name: `${name}-auto-${night}`,
         namespace,
         uid: `${uid.slice(0, -4)}${String(index).padStart(4, '0')}`,
+        resourceVersion: '1',
         creationTimestamp: takenAt,
         annotations: {
           'stateful-apps.io/snapshot-set': `auto-${night}`,
@@ -47,7 +53,7 @@ export function withSnapshots(
         volumeSnapshotClassName: SNAPSHOT_CLASS.metadata.name,
       },
       status: readyStatus(takenAt),
-    } as RecordedObject;
+    };
   });
   return {
     ...objects,

@@ -131,7 +131,8 @@ function useSchedulePlan(
 /** An approval only starts the run, so this waits for its end. */
 function Outcome({ run: started }: { run: RepairRun }) {
   const t = useText();
-  const { state, why } = useRepairRun(started.ref, started.id).data ?? started;
+  const live = useRepairRun(started.ref, started.id);
+  const { state, why } = ('data' in live && live.data) || started;
   const severity = state === 'done' ? 'success' : 'error';
   return (
     <Alert severity={state === 'running' ? 'info' : severity}>
