@@ -14,10 +14,8 @@ import { SnapshotOwners } from './auth/SnapshotOwners';
 import { createBackups } from './backups/createBackups';
 import { BackupRuns } from './backups/runs/BackupRuns';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
-import { readBackupSettings, readIntendedBackups } from './backups/settings';
-import { readSnapshotSettings } from './backups/volumes/settings';
+import { readIntendedBackups } from './backups/settings';
 import { CreatedApps } from './create/CreatedApps';
-import { readCreateSettings } from './create/settings';
 import { createAppAccess, createService } from './createServices';
 import { Dependencies } from './dependencies';
 import { ClaimRecords } from './history/ClaimRecords';
@@ -43,13 +41,13 @@ import { NoticeRetention } from './notifications/NoticeStore';
 import { startOwnerNotifications } from './notifications/OwnerNotifier';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { ViewerTracker } from './probe/ViewerTracker';
+import { readSettings } from './readSettings';
 import { createRepairs } from './repair/createRepairs';
 import { CurrentRuns } from './repair/CurrentRuns';
 import { NodeLeases } from './repair/NodeLeases';
 import { RecoveryChecks } from './repair/recovery/RecoveryChecks';
 import { RecoveryResults } from './repair/recovery/RecoveryResults';
 import { RepairTraces } from './repair/RepairTraces';
-import { readRepairSettings } from './repair/settings';
 import { expireCopies } from './repair/volumes/expireCopies';
 import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
 import { withPodStart } from './repair/withPodStart';
@@ -134,20 +132,14 @@ export async function start(
   });
   teardown.add(() => Promise.all([recorder.stop(), fleet.stop(), runs.stop()]));
   const traces = new RepairTraces({ knex, clock, logger });
-  const backupSettings = readBackupSettings(deps.config);
-  backupSettings.disabled =
-    boundary.summaryOf('backup') ?? backupSettings.disabled;
-  const settings = readRepairSettings(deps.config, {
-    isDatabaseInMemory: await retry.run(() => isInMemory(knex)),
-  });
-  settings.off = boundary.summaryOf('repair') ?? settings.off;
-  const snapshotSettings = readSnapshotSettings(deps.config, settings);
-  snapshotSettings.disabled =
-    boundary.summaryOf('snapshots') ?? snapshotSettings.disabled;
+  const isDatabaseInMemory = await retry.run(() => isInMemory(knex));
+  const {
+    backupSettings,
+    repairSettings: settings,
+    snapshotSettings,
+    createSettings,
+  } = readSettings(deps.config, boundary, { isDatabaseInMemory });
   const backupStatuses = new BackupStatuses(backupSettings, snapshotSettings);
-  const createSettings = readCreateSettings(deps.config);
-  createSettings.fault = boundary.summaryOf('create');
-  createSettings.off = createSettings.fault ?? createSettings.off;
   const access = createAppAccess({
     ...deps,
     appType,

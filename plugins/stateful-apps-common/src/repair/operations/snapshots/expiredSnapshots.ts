@@ -105,7 +105,7 @@ export function expiredSnapshots(
 /** Leaves out each set that fills a Pending PVC, or the future PVCs of one of these templates. */
 export function unusedSnapshots(
   inputs: AppInputs,
-  snapshots: readonly VolumeSnapshotFacts[],
+  snapshots: VolumeSnapshotFacts[],
   templates: readonly ClaimTemplateFacts[],
 ): VolumeSnapshotFacts[] {
   return groupBy(snapshots, it => it.set ?? '').flatMap(set => {

@@ -7,16 +7,16 @@ import {
   hasEnded,
   seriousProblems,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { makeStatefulSet } from '../../__testUtils__/makeStatefulSet';
-import { makeView } from '../../__testUtils__/makeView';
-import { ManualClock } from '../../__testUtils__/ManualClock';
-import { isoTime } from '../../lib/clock';
-import { appGauges } from '../../metrics/appGauges';
-import { settingWarnings } from '../../setup/settingWarnings';
-import { AppStore } from '../../state/AppStore';
-import { BackupStatuses, KnownStatus } from '../runs/BackupStatuses';
-import { readBackupSettings } from '../settings';
-import { readSnapshotSettings } from './settings';
+import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
+import { makeView } from '../__testUtils__/makeView';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { isoTime } from '../lib/clock';
+import { appGauges } from './appGauges';
+import { settingWarnings } from '../setup/settingWarnings';
+import { AppStore } from '../state/AppStore';
+import { BackupStatuses, KnownStatus } from '../backups/runs/BackupStatuses';
+import { readBackupSettings } from '../backups/settings';
+import { readSnapshotSettings } from '../backups/volumes/settings';
 
 const clock = new ManualClock('2027-01-05T10:00:00Z');
 const lastAt = '2027-01-05T09:00:00Z';
