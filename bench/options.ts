@@ -12,7 +12,6 @@ const MEASURES = [
   'forecast',
   'nodes',
   'queries',
-  'snapshots',
   'namespace',
   'scale',
   'bundle',

@@ -95,7 +95,7 @@ test('changes the cluster that each kind of link names', async ({
     'www-web-1',
   );
   await open(
-    '/stateful-apps?cluster=staging&protection=failing,unprotected,unknown',
+    '/stateful-apps?cluster=staging&dataAtRisk=true&noRecentBackup=true',
   );
   await expect(page.getByRole('rowheader', { name: /^web/ })).toBeVisible();
 

@@ -15,7 +15,6 @@ import {
   FaultBoundary,
   preferOwnSettings,
   summarizeFault,
-  parseCopyImage,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GATEWAY_HEADER,
@@ -133,7 +132,6 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
     members: new MemberClient(client, tunnels),
     auditor,
     off,
-    copyImage: parseCopyImage(config.getOptional('statefulApps.snapshots')),
     shutdown: shutdown.signal,
   };
 

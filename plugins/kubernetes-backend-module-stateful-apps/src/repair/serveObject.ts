@@ -118,7 +118,6 @@ export function serveObject(verb: RepairResourceVerb) {
           {
             ...ref,
             app: ref.app,
-            copyImage: context.copyImage,
             verb,
             resource: resource.name,
             body: JSON.parse(write.body),

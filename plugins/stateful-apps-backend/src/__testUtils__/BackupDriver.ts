@@ -42,10 +42,6 @@ const TURN_MS = 100;
 
 interface Options {
   data?: DataPlace;
-  /** The app under test. Default: Consul. */
-  set?: string;
-  /** Whether the cluster takes VolumeSnapshots. */
-  snapshots?: boolean;
   /** Default: a SQLite file. */
   knex?: Knex;
   /** Added to `statefulApps.backups`. */
@@ -97,12 +93,7 @@ export class BackupDriver extends PracticeClusterStage {
   #options!: Options;
 
   static async start(options: Options = {}): Promise<BackupDriver> {
-    const stage = new BackupDriver(
-      1,
-      options.data ?? 'container',
-      options.set,
-      options,
-    );
+    const stage = new BackupDriver(1, options.data ?? 'container');
     stage.#options = options;
     await stage.prepare();
     await options.prepare?.(stage);

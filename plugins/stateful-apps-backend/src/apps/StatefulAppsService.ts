@@ -15,7 +15,6 @@ import {
   ForecastQuestion,
   ForecastView,
   HealthState,
-  ProtectionState,
   HistoryView,
   LogStreamMessage,
   LogsView,
@@ -62,8 +61,6 @@ export interface ListAppsRequest {
   entityRef?: string;
   /** Only apps for which `isDataAtRisk` is true. */
   dataAtRisk?: boolean;
-  /** Only apps in one of these protection states. */
-  protection?: ProtectionState[];
   /** Only apps with `hasSingleCopy`. */
   singleCopy?: boolean;
   /** Only apps with `hasUnknownCopies`. */

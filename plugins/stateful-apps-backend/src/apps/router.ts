@@ -91,7 +91,6 @@ export function createRouter(options: {
         search: query.search,
         entityRef: query.entityRef,
         dataAtRisk: query.dataAtRisk,
-        protection: query.protection,
         singleCopy: query.singleCopy,
         unknownCopies: query.unknownCopies,
         noRecentBackup: query.noRecentBackup,

@@ -115,8 +115,7 @@ describe.each(databases.eachSupportedId())('alerts in %p', id => {
         );
         const record = apps.get(ref);
         const known = await states.get(setKeyOf(record));
-        const status = backup ?? { state: 'ok' };
-        await backups.notify(record, known, { status }, timers);
+        await backups.notify(record, known, backup ?? { state: 'ok' }, timers);
       },
     };
   }

@@ -11,7 +11,6 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
-  statefulAppsBackupRehearsePermission,
   statefulAppsBackupRestorePermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
@@ -285,11 +284,12 @@ export class AuthorizedRepairService implements RepairService {
     request: RepairRequest,
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
-    const permission =
-      (requires(request, 'restore') && statefulAppsBackupRestorePermission) ||
-      (requires(request, 'rehearse') && statefulAppsBackupRehearsePermission);
-    return permission
-      ? this.options.authorizer.refusalOf(permission, ref, credentials)
+    return requires(request, 'restore')
+      ? this.options.authorizer.refusalOf(
+          statefulAppsBackupRestorePermission,
+          ref,
+          credentials,
+        )
       : undefined;
   }
 

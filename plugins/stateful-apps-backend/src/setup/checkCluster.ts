@@ -47,11 +47,7 @@ export async function checkCluster(
   }: GatewayCluster,
   configured: Pick<
     SetupScope,
-    | 'watched'
-    | 'fallback'
-    | 'writes'
-    | 'createNamespaces'
-    | 'schedulesSnapshots'
+    'watched' | 'fallback' | 'writes' | 'createNamespaces'
   >,
   budget: TimeBudget,
 ): Promise<SetupClusterFacts> {

@@ -5,7 +5,6 @@ import {
   completedSet,
   ObjectMetadata,
   overviewOf,
-  toolEvidenceLeftMs,
   PodFacts,
   StatefulSetFacts,
   emptiedByRestore,
@@ -93,10 +92,6 @@ export class AppAssessor {
   ): AppInputs {
     const { watcher, clock, prober, usage, defaultMetadata } = this.sources;
     const backups = this.sources.backups?.of(ref, set);
-    const snapshotSchedule = this.sources.backups?.snapshotScheduleOf?.(
-      ref,
-      set,
-    );
     const activity = this.sources.runs?.of(ref) ?? {};
     const rebuild = verifiedRebuild(activity);
     const emptied = emptiedByRestore(activity);
@@ -129,7 +124,6 @@ export class AppAssessor {
         ...(rebuild && { rebuild }),
         ...(emptied && { emptied }),
         ...(backups && { backups }),
-        ...(snapshotSchedule && { snapshotSchedule }),
       },
       previous: this.sources.publisher.previous(ref),
       defaultMetadata,
@@ -178,7 +172,6 @@ export class AppAssessor {
       app.scheduleWithOthers(
         this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : LAGGING_MS,
       );
-    app.scheduleWithOthers(toolEvidenceLeftMs(context));
     this.sources.causes?.observe(inputs, view);
     return {
       inputs,

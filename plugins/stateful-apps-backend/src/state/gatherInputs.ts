@@ -67,7 +67,6 @@ export interface AppSources {
     | 'replacedClaims'
     | 'recovery'
     | 'backups'
-    | 'snapshotSchedule'
   >;
   defaultMetadata?: AppInputs['defaultMetadata'];
   previous?: AppView;

@@ -38,7 +38,6 @@ export function unassessedView(
       serviceHeadless: 'unknown',
       budgets: [],
     },
-    protection: { state: 'unknown', reason: 'The assessment failed.' },
     identities: [],
     otherMembers: [],
     leftoverClaims: [],

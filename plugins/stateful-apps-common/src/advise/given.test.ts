@@ -237,7 +237,12 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
     args('-hcl=autopilot { min_quorum = 0 }'),
     /min_quorum 0\./,
   ],
-  ['NoBackup', 'no backups', () => {}, /Backups are not enabled/],
+  [
+    'NoBackup',
+    'no container that takes snapshots',
+    () => {},
+    /External tools are not detected/,
+  ],
   ['ServiceNotHeadless', 'an address', () => {}, /consul is not headless/],
   [
     'ServiceNotHeadless',

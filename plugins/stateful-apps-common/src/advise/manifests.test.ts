@@ -77,8 +77,7 @@ const EXPECTED: Record<string, AdviceReason[]> = {
 /** The checks that are skipped for each manifest. */
 const NOT_CHECKED: Record<string, AdviceReason[]> = {
   kelseyhightower: ['LeaveCannotWork', 'MinQuorumZero'],
-  'consul-k8s': ['DoesNotLeave', 'MinQuorumZero', 'NoBackup'],
-  nginx: ['NoBackup'],
+  'consul-k8s': ['DoesNotLeave', 'MinQuorumZero'],
   'stable-consul': [
     'BootstrapExpectUnlikeReplicas',
     'LeaveCannotWork',

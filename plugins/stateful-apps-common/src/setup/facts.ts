@@ -130,10 +130,7 @@ export interface SetupFacts {
   configProblems: string[];
   /** Mistakes in settings that are used all the same. */
   configWarnings?: string[];
-  features: Record<
-    'create' | 'repair' | 'backup' | 'snapshots',
-    SetupFeatureFacts
-  >;
+  features: Record<'create' | 'repair' | 'backup', SetupFeatureFacts>;
   /** Why the gateway did not list the clusters. */
   gatewayFailure?: SetupFailure;
   clusters: SetupClusterFacts[];

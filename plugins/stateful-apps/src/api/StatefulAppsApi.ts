@@ -37,7 +37,6 @@ import {
   RepairPlanView,
   RepairRequest,
   RepairRun,
-  ProtectionState,
   RepairsView,
   ServerViewsView,
   SetupView,
@@ -56,8 +55,6 @@ export interface AppListQuery {
   state?: HealthState;
   /** Text to find in the name, namespace, cluster or entity of an app, or the name of a pod, PVC or PersistentVolume. */
   search?: string;
-  /** Only apps in one of these protection states. */
-  protection?: ProtectionState[];
   /** Only apps for which `isDataAtRisk` is true. */
   dataAtRisk?: boolean;
   /** Only apps with `hasSingleCopy`. */

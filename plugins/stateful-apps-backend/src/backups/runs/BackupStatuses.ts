@@ -5,60 +5,28 @@ import {
 import {
   AppInputs,
   appUidOf,
-  SnapshotScheduleInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { BackupLookup } from '../../state/sources';
 import { BackupSettings, isActive, scheduleOf, whyDisabled } from '../settings';
-import { SnapshotSettings, whyNoSnapshots } from '../volumes/settings';
 
-export type KnownStatus = Omit<
-  NonNullable<AppInputs['backups']>,
-  'isScheduled'
-> &
-  Pick<SnapshotScheduleInputs, 'lastError' | 'unsupported'>;
+type Known = Omit<NonNullable<AppInputs['backups']>, 'isScheduled'>;
 
-/** The last known status of each app's backups or scheduled snapshots, for its live view. */
+/** The last known status of each app's backups, for its live view. */
 export class BackupStatuses implements BackupLookup {
-  readonly #known = new Map<string, { setUid: string; known: KnownStatus }>();
+  readonly #known = new Map<string, { setUid: string; known: Known }>();
   readonly #checkedAt = new Map<string, number>();
   readonly #listeners = new Set<(ref: AppRef) => void>();
 
-  constructor(
-    private readonly settings: BackupSettings,
-    private readonly snapshotSettings?: SnapshotSettings,
-  ) {}
+  constructor(private readonly settings: BackupSettings) {}
 
   of(ref: AppRef, set: StatefulSetFacts): AppInputs['backups'] {
     if (whyDisabled(this.settings, ref, set)) return undefined;
+    const entry = this.#known.get(stringifyAppRef(ref));
     return {
-      ...this.#knownOf(ref, set),
+      ...(entry?.setUid === appUidOf(set) && entry.known),
       isScheduled: isActive(scheduleOf(this.settings, set)),
-    };
-  }
-
-  snapshotScheduleOf(
-    ref: AppRef,
-    set: StatefulSetFacts,
-  ): SnapshotScheduleInputs | undefined {
-    const settings = this.snapshotSettings;
-    if (!settings || set.app.kind === 'consul') return undefined;
-    const disabled = whyNoSnapshots(settings, ref);
-    const schedule = scheduleOf(disabled ? {} : settings, set);
-    const written = schedule && {
-      text: schedule.text,
-      source: schedule.source,
-    };
-    if (disabled) return { ...written, state: 'off', disabled };
-    if (!schedule || schedule.parsed.type === 'off')
-      return { ...written, state: 'off' };
-    return {
-      ...written,
-      ...this.#knownOf(ref, set),
-      ...(schedule.parsed.type === 'invalid'
-        ? { state: 'invalid', error: schedule.parsed.error }
-        : { state: 'active' }),
     };
   }
 
@@ -67,16 +35,10 @@ export class BackupStatuses implements BackupLookup {
     return this.#checkedAt.get(stringifyAppRef(ref));
   }
 
-  set(
-    ref: AppRef,
-    setUid: string,
-    known: KnownStatus,
-    checkedAt: number,
-  ): void {
+  set(ref: AppRef, setUid: string, known: Known, checkedAt: number): void {
     const key = stringifyAppRef(ref);
     this.#checkedAt.set(key, checkedAt);
-    const before = this.#known.get(key) ?? { setUid, known: {} };
-    if (isDeepStrictEqual(before, { setUid, known })) return;
+    if (isDeepStrictEqual(this.#known.get(key), { setUid, known })) return;
     this.#known.set(key, { setUid, known });
     for (const listener of this.#listeners) listener(ref);
   }
@@ -89,10 +51,5 @@ export class BackupStatuses implements BackupLookup {
   subscribe(listener: (ref: AppRef) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
-  }
-
-  #knownOf(ref: AppRef, set: StatefulSetFacts): KnownStatus {
-    const entry = this.#known.get(stringifyAppRef(ref));
-    return entry?.setUid === appUidOf(set) ? entry.known : {};
   }
 }

@@ -26,7 +26,7 @@ export const MIDWAY = {
 
 type Name = keyof typeof MIDWAY;
 
-/** Restoring a replaced volume is the same swap as restoring a snapshot. */
+/** The practice cluster has no VolumeSnapshots, but restoring a replaced volume is the same swap. */
 function addAppWithReplacedVolume({ world: { store, clock } }: BackupDriver) {
   const labels = { app: 'files' };
   const volumeMounts = [{ name: 'data', mountPath: '/data' }];

@@ -2,7 +2,6 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
   ControllerRevisionFacts,
-  copiedAppOf,
   DisruptionBudgetFacts,
   EndpointSliceFacts,
   FactsByResource,
@@ -67,10 +66,6 @@ export class StoreIndexes {
     const name = setNameOfClaim(claim);
     return name ? [objectKey(claim.namespace, name)] : [];
   });
-  readonly claimsByCopiedApp = new Index<ClaimFacts>(claim => {
-    const app = copiedAppOf(claim);
-    return app ? [objectKey(claim.namespace, app)] : [];
-  });
   readonly volumesByClaimStem = new Index<PersistentVolumeFacts>(({ claim }) =>
     claim ? [stemKey(claim.namespace, claim.name)] : [],
   );
@@ -127,11 +122,7 @@ export class StoreIndexes {
           this.podsByClaim,
         ];
       case 'persistentvolumeclaims':
-        return [
-          this.claimsByStem,
-          this.claimsBySetName,
-          this.claimsByCopiedApp,
-        ];
+        return [this.claimsByStem, this.claimsBySetName];
       case 'persistentvolumes':
         return [
           this.volumesByClaimStem,

@@ -5,6 +5,10 @@ import {
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  hasNoRecentBackup,
+  isDataAtRisk,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppListQuery } from '../../api';
 
 /** The list as it is shown. */
@@ -77,6 +81,7 @@ export function applyFleetChanges(
 export function matchesFleetQuery(
   row: AppSummary,
   query: AppListQuery,
+  now: number,
 ): boolean {
   // A streamed row has no owners, nodes or recommendations.
   if (query.owner || query.mine || query.node || query.recommendation)
@@ -93,7 +98,10 @@ export function matchesFleetQuery(
     (query.namespace ?? namespace) === namespace &&
     (query.kind ?? kind) === kind &&
     (query.state ?? state) === state &&
-    (query.protection?.includes(row.protection?.state ?? 'unknown') ?? true) &&
+    (!query.dataAtRisk || isDataAtRisk(row)) &&
+    (!query.unknownCopies || row.hasUnknownCopies === true) &&
+    (!query.singleCopy || row.hasSingleCopy === true) &&
+    (!query.noRecentBackup || hasNoRecentBackup(row, now)) &&
     isFound
   );
 }

@@ -48,7 +48,7 @@ export interface Approval extends ConsentState {
 
 /** Collects the approval of a plan. */
 export function useConsent(
-  { ref }: Pick<AppView, 'ref'>,
+  { ref }: AppView,
   request: RepairRequest,
   { plan }: DisplayedPlan,
 ): ConsentState {
@@ -60,20 +60,12 @@ export function useConsent(
   const draft: ConsentDraft = {
     ...typed,
     ...(asks !== 'name' && { name: ref.name }),
-    ...(asks === 'none' && {
-      reason: t(
-        request.repair === 'set-schedule'
-          ? 'repair.schedule.reason'
-          : 'repair.snapshot.reason',
-      ),
-    }),
+    ...(asks === 'none' && { reason: t('repair.snapshot.reason') }),
   };
   const isExpired = useNow(
     now =>
       plan !== undefined &&
       !plan.wait &&
-      // Its dialog always has a fresh plan, and may not know the server's clock.
-      request.repair !== 'set-schedule' &&
       Date.parse(plan.expiresAt) <= now + ahead,
   );
   const missing = plan?.wait
@@ -105,7 +97,7 @@ export function useConsent(
 
 /** Collects the approval of a plan, and starts the repair. */
 export function useApproval(
-  view: Pick<AppView, 'ref'>,
+  view: AppView,
   request: RepairRequest,
   displayed: DisplayedPlan,
   onApproved: (run: RepairRun) => void,

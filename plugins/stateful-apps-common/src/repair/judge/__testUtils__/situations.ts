@@ -26,7 +26,6 @@ function argumentsFor({ pods, probes, claims }: AppInputs, ordinal: number) {
     image: 'hashicorp/consul:2.0',
     settings: {},
     snapshot: 'first',
-    schedule: 'off',
   };
 }
 

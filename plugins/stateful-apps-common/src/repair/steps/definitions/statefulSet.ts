@@ -1,4 +1,3 @@
-import { ANNOTATION_BACKUP_SCHEDULE } from '../../../annotations';
 import { AssessContext } from '../../../assess/context';
 import { Effect, NEW_REVISION } from '../effects';
 import { recreatedManifest } from '../objects/manifests';
@@ -20,7 +19,6 @@ import {
   deletionOf,
   PatchRequest,
   pauseRolloutsPatch,
-  schedulePatch,
   specPatch,
   strategyPatch,
 } from '../writes/requests';
@@ -178,18 +176,6 @@ export const STATEFUL_SET_STEPS = {
     rbac: ['get statefulsets', 'patch statefulsets'],
     effects: none,
     writes: strategyWrites,
-  },
-  'set-schedule': {
-    change: 'confirmed',
-    rbac: ['patch statefulsets'],
-    effects: none,
-    writes: ({ schedule }, { context: { set } }) => [
-      {
-        request: schedulePatch(set.name, schedule),
-        toleratedBy: 'all',
-        inSource: `set the StatefulSet's annotation ${ANNOTATION_BACKUP_SCHEDULE} to "${schedule}". Otherwise a later deployment can revert it.`,
-      },
-    ],
   },
   'recreate-set': {
     change: 'observed',

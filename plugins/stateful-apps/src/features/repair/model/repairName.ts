@@ -47,8 +47,7 @@ export function repairName(
         target: targetOf(request, name),
       });
     case 'restore-volumes':
-    case 'copy-snapshot':
-      return t(`repair.name.${request.repair}`, {
+      return t('repair.name.restore-volumes', {
         target: targetOf(request, name),
         snapshot: visibleText(request.snapshot),
       });
