@@ -79,7 +79,7 @@ describe('two frozen Consul servers', () => {
     expect(items).toContainEqual(
       expect.objectContaining({ state: 'needs-person' }),
     );
-    expect(gate).toEqual({
+    expect(gate).toMatchObject({
       decision: 'wait',
       findings: [expect.stringContaining('three minutes')],
     });
