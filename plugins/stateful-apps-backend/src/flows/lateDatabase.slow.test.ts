@@ -51,10 +51,15 @@ const postgres = databases
         plugin: { 'stateful-apps': { connection: { database: name } } },
       };
       const clock = new ManualClock();
-      const logger = mockServices.logger.mock({
-        child: () => logger,
-        warn: () => void setImmediate(() => clock.advance(2_000)),
+      const after = clock.after.bind(clock);
+      let retries = 0;
+      // Skips the pause after each refused connection.
+      jest.spyOn(clock, 'after').mockImplementation((ms, callback) => {
+        if (ms === 2_000 && retries++ < 3)
+          setImmediate(() => clock.advance(ms));
+        return after(ms, callback);
       });
+      const logger = mockServices.logger.mock({ child: () => logger });
       return startPlugin({
         gateway: new FakeGateway(),
         clock,
