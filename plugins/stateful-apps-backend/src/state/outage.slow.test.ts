@@ -79,9 +79,10 @@ describe('two frozen Consul servers', () => {
     expect(items).toContainEqual(
       expect.objectContaining({ state: 'needs-person' }),
     );
-    expect(gate).toMatchObject({
+    expect(gate).toEqual({
       decision: 'wait',
       findings: [expect.stringContaining('three minutes')],
+      notes: [expect.stringContaining('course/consul: Reduced capacity')],
     });
   });
 
