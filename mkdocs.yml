@@ -23,7 +23,7 @@ nav:
       - Create apps from templates: templates.md
       - Maintenance operations: operations.md
       - Volumes: volumes.md
-      - Volume snapshots: snapshots.md
+      - Protect any app: snapshots.md
       - Consul backup and restore: backup-restore.md
       - Node drains and upgrades: node-upgrade.md
       - Helm and GitOps: helm-gitops.md

@@ -8,7 +8,7 @@ const isRoot = process.getuid?.() === 0;
  * others. `states` is among them to shorten `pages`.
  */
 const CHANGES =
-  /(backups|drains|repair|sizes|states|volumes|whenAllAreLost)\.test\.ts$/;
+  /(backups|drains|repair|schedule|sizes|states|volumes|whenAllAreLost)\.test\.ts$/;
 
 /** These have two clusters with the same apps. */
 const CLUSTERS = /clusters\.test\.ts$/;

@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { JsonObject } from '@backstage/types';
 import { Side } from './backend/config';
-import { ClusterSize } from './fakeApi/FakeCluster';
+import { ClusterSize, SnapshotCounts } from './fakeApi/FakeCluster';
 import { TrafficCounts } from './fakeApi/Traffic';
 import { Options } from './options';
 import { Child, startChild } from './processes/startChild';
@@ -90,17 +91,24 @@ export class Rig {
     }
   }
 
-  /** Runs `work` with a new backend that has an empty database. Resets the counts first. */
+  /**
+   * Runs `work` with a new backend. Resets the counts first.
+   *
+   * @param replicaOf - the backend whose database it shares. Default: an empty database.
+   */
   async withBackend<T>(
     side: Side,
     work: (backend: Backend) => Promise<T>,
+    { config, replicaOf }: { config?: JsonObject; replicaOf?: Backend } = {},
   ): Promise<T> {
     const { apiServerUrl, tokens } = this;
-    const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-bench-'));
+    const directory = replicaOf
+      ? dirname(replicaOf.databaseDirectory)
+      : await mkdtemp(join(tmpdir(), 'stateful-apps-bench-'));
     await this.resetCounts();
     const child = startChild(join(__dirname, 'backend', 'main.ts'), side);
     try {
-      const settings = { side, apiServerUrl, tokens, directory };
+      const settings = { side, apiServerUrl, tokens, directory, config };
       const url = await child.call('start', settings);
       return await work(
         new Backend(
@@ -112,7 +120,7 @@ export class Rig {
       );
     } finally {
       await child.stop();
-      await rm(directory, { recursive: true, force: true });
+      if (!replicaOf) await rm(directory, { recursive: true, force: true });
     }
   }
 
@@ -138,6 +146,15 @@ export class Rig {
     position: number,
   ): Promise<void> {
     return this.apiServer.call('reportPosition', [app, ordinal, position]);
+  }
+
+  /** Gives every StatefulSet this schedule. */
+  setSchedules(schedule: string): Promise<void> {
+    return this.apiServer.call('setSchedules', schedule);
+  }
+
+  snapshotCounts(): Promise<SnapshotCounts> {
+    return this.apiServer.call('snapshotCounts');
   }
 
   setDelay(ms: number): Promise<void> {

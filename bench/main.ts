@@ -26,6 +26,7 @@ import { measureOtherPods } from './measures/otherPods';
 import { measurePatroni } from './measures/patroni';
 import { measureQueries } from './measures/queries';
 import { measureSlowApiServer } from './measures/slowApiServer';
+import { measureSnapshots } from './measures/snapshots';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
 import { counted, judge, Result } from './results/Result';
@@ -137,6 +138,7 @@ async function main(): Promise<number> {
   await run.measure('forecast', () => measureForecast(options));
   await run.measure('nodes', () => measureNodes(options));
   await run.measure('queries', () => measureQueries(options));
+  await run.measure('snapshots', () => measureSnapshots(options));
   await run.measure('namespace', () => measureOneNamespace(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),

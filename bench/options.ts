@@ -12,6 +12,7 @@ const MEASURES = [
   'forecast',
   'nodes',
   'queries',
+  'snapshots',
   'namespace',
   'scale',
   'bundle',

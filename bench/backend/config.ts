@@ -13,6 +13,8 @@ export interface BackendSettings {
   tokens: string[];
   /** An empty directory for the database and the entity file. */
   directory: string;
+  /** More top-level sections of the config. */
+  config?: JsonObject;
 }
 
 export const CLUSTER = 'bench';
@@ -36,12 +38,13 @@ export const VIEWED_ENTITY = {
 
 /** The same configuration for both sides: one cluster, one entity, a real database. */
 export function configFor(
-  { apiServerUrl, tokens, directory }: BackendSettings,
+  { apiServerUrl, tokens, directory, config }: BackendSettings,
   port: number,
 ): JsonObject {
   const entities = join(directory, 'entities.yaml');
   writeFileSync(entities, stringify(VIEWED_ENTITY));
   return {
+    ...config,
     app: { baseUrl: `http://127.0.0.1:${port}` },
     backend: {
       baseUrl: `http://127.0.0.1:${port}`,

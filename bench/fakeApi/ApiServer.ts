@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, IncomingMessage, ServerResponse } from 'node:http';
 import { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { parseFieldSelector } from '../../packages/practice-cluster/src/machinery/selectors/parseFieldSelector';
 import { parseLabelSelector } from '../../packages/practice-cluster/src/machinery/selectors/parseLabelSelector';
@@ -9,7 +10,7 @@ import { ObjectTable, Selector } from './ObjectTable';
 import { Traffic } from './Traffic';
 
 const RESOURCE_PATH =
-  /^\/(?:api\/v1|apis\/([^/]+)\/[^/]+)(?:\/namespaces\/([^/]+))?\/([a-z]+)$/;
+  /^\/(?:api\/v1|apis\/([^/]+)\/[^/]+)(?:\/namespaces\/([^/]+))?\/([a-z]+)(?:\/([^/]+))?$/;
 const PROXY_PATH =
   /^\/api\/v1\/namespaces\/([^/]+)\/pods\/http:([^/:]+):8500\/proxy(\/.*)$/;
 const BOOKMARK_MS = 60_000;
@@ -31,7 +32,7 @@ const CONSUL_HEADERS = {
 /** For resources without objects, such as the Kubernetes plugin's Jobs. */
 const EMPTY = new ObjectTable('', 'v1');
 
-/** The read side of a Kubernetes API server: list, watch and `pods/proxy`. */
+/** The read side of a Kubernetes API server: get, list, watch and `pods/proxy`. It creates only VolumeSnapshots. */
 export class ApiServer {
   private readonly server = createServer(
     { keepAliveTimeout: IDLE_CONNECTION_MS },
@@ -64,7 +65,19 @@ export class ApiServer {
     response.setHeader('Content-Type', 'application/json');
     const url = new URL(request.url ?? '/', 'http://localhost');
     if (PROXY_PATH.test(url.pathname)) this.proxy(url, response);
+    else if (request.method === 'POST' && url.pathname.endsWith('snapshots'))
+      void this.createSnapshot(request, response);
     else this.read(url, response);
+  }
+
+  private async createSnapshot(
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    this.traffic.countObjectRequest();
+    const created = this.cluster.createSnapshot(await json(request));
+    if (created) send(response, 201, created);
+    else sendFailure(response, 409, 'AlreadyExists', 'already exists');
   }
 
   private proxy(url: URL, response: ServerResponse): void {
@@ -80,7 +93,7 @@ export class ApiServer {
   private read(url: URL, response: ServerResponse): void {
     this.traffic.countObjectRequest();
     response.setHeaders(new Map(Object.entries(FLOW_CONTROL_HEADERS)));
-    const [, group, namespace, resource] =
+    const [, group, namespace, resource, name] =
       url.pathname.match(RESOURCE_PATH) ?? [];
     if (!resource) {
       sendFailure(response, 404, 'NotFound', 'unknown path');
@@ -98,6 +111,12 @@ export class ApiServer {
     const table =
       (group !== 'metrics.k8s.io' && this.cluster.tables.get(resource)) ||
       EMPTY;
+    if (name) {
+      const object = table.get(`${namespace ?? ''}/${name}`);
+      if (object) send(response, 200, object);
+      else sendFailure(response, 404, 'NotFound', `"${name}" not found`);
+      return;
+    }
     if (query.get('watch')) {
       this.traffic.countWatch(url, resource);
       this.watch(response, table, matches, query);

@@ -1,7 +1,14 @@
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deploymentObjects, PODS_PER_DEPLOYMENT } from './deployment';
 import { ObjectTable } from './ObjectTable';
-import { Recorded, RECORDED_FILE } from './Recorded';
+import { Recorded, RECORDED_FILE, RecordedObject } from './Recorded';
+import {
+  readyStatus,
+  SNAPSHOT_API,
+  SNAPSHOT_CLASS,
+  withSnapshots,
+} from './snapshots';
 import { Copy, Template } from './Template';
 
 export interface ClusterSize {
@@ -15,6 +22,15 @@ export interface ClusterSize {
   otherPods?: number;
   /** Default: the three recorded nodes. */
   nodes?: number;
+  /** If set, the apps other than Consul can take VolumeSnapshots, and each has this many. */
+  snapshotsPerApp?: number;
+}
+
+export interface SnapshotCounts {
+  /** Requests to create a VolumeSnapshot, also for a name that is taken. */
+  creations: number;
+  /** The PVCs that got one. */
+  claims: number;
 }
 
 /** Events expire after an hour, so only some workloads have any. */
@@ -33,6 +49,9 @@ export class FakeCluster {
   );
   private readonly leaderless = new Set<string>();
   private readonly consulApps: number;
+  private readonly apps: number;
+  private readonly snapshotted = new Set<string>();
+  private creations = 0;
   private version = 1000;
 
   constructor({
@@ -41,7 +60,9 @@ export class FakeCluster {
     otherPods = 0,
     nodes,
     isOneNamespace,
+    snapshotsPerApp,
   }: ClusterSize) {
+    this.apps = apps;
     this.consulApps = consulApps;
     const { perApp, perCluster } = this.recorded;
     // Local volumes have no attachments, but the empty list is still watched.
@@ -63,7 +84,16 @@ export class FakeCluster {
     if (nodes)
       this.add({ nodes: recordedNodes.slice(0, 1) }, copies.slice(0, nodes));
     this.add(perApp, copies.slice(0, consulApps), hasEvents);
-    this.add(asGenericApp(perApp), copies.slice(consulApps), hasEvents);
+    let generic = asGenericApp(perApp);
+    if (snapshotsPerApp !== undefined) {
+      generic = withSnapshots(generic, snapshotsPerApp);
+      this.add({ volumesnapshotclasses: [SNAPSHOT_CLASS] }, copies.slice(0, 1));
+      this.tables.set(
+        'volumesnapshots',
+        new ObjectTable('VolumeSnapshot', SNAPSHOT_API),
+      );
+    }
+    this.add(generic, copies.slice(consulApps), hasEvents);
 
     const length = Math.ceil(otherPods / PODS_PER_DEPLOYMENT);
     this.add(
@@ -92,6 +122,42 @@ export class FakeCluster {
     const id = Number(namespace.replace('app-', ''));
     const body = new Template(recorded).render({ id, namespace });
     return this.leaderless.has(namespace) ? withoutLeader(path, body) : body;
+  }
+
+  get snapshotCounts(): SnapshotCounts {
+    return { creations: this.creations, claims: this.snapshotted.size };
+  }
+
+  /** Stores a snapshot that is ready at once. Returns its JSON, or `undefined` if its name is taken. */
+  createSnapshot(snapshot: any): string | undefined {
+    const table = this.tables.get('volumesnapshots')!;
+    const { metadata, spec } = snapshot;
+    const key = `${metadata.namespace}/${metadata.name}`;
+    this.creations += 1;
+    if (table.get(key)) return undefined;
+    const now = new Date().toISOString();
+    const stored = {
+      metadata: { ...metadata, uid: randomUUID(), creationTimestamp: now },
+      spec,
+      status: readyStatus(now),
+    };
+    table.create(key, stored as unknown as RecordedObject, ++this.version);
+    this.snapshotted.add(
+      `${metadata.namespace}/${spec.source.persistentVolumeClaimName}`,
+    );
+    return table.get(key);
+  }
+
+  /** Annotates the apps other than Consul. */
+  setSchedules(schedule: string): void {
+    for (let app = this.consulApps; app < this.apps; app++) {
+      this.tables
+        .get('statefulsets')!
+        .update(`${namespaceOf(app)}/database`, ++this.version, set => {
+          set.metadata.annotations['stateful-apps.io/backup-schedule'] =
+            schedule;
+        });
+    }
   }
 
   /** Gives the first node a new label. */

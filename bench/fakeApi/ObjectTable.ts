@@ -64,11 +64,35 @@ export class ObjectTable {
     if (!entry) throw new Error(`${this.kind} ${key} does not exist.`);
     const object = JSON.parse(entry.json());
     change(object);
+    this.publish('MODIFIED', entry, object, resourceVersion);
+  }
+
+  /** The object's JSON, with `kind` and `apiVersion`. */
+  get(key: string): string | undefined {
+    const json = this.entries.find(each => each.key === key)?.json();
+    const { kind, apiVersion } = this;
+    return json && JSON.stringify({ kind, apiVersion, ...JSON.parse(json) });
+  }
+
+  /** Appends the object, so that the offsets of pages stay valid. */
+  create(key: string, object: RecordedObject, resourceVersion: number): void {
+    const fields = selectableOf(object) as RecordedObject;
+    const entry = { key, fields, json: () => '' };
+    this.entries.push(entry);
+    this.publish('ADDED', entry, object, resourceVersion);
+  }
+
+  private publish(
+    type: string,
+    entry: Entry,
+    object: any,
+    resourceVersion: number,
+  ): void {
     object.metadata.resourceVersion = String(resourceVersion);
     const json = JSON.stringify(object);
     entry.json = () => json;
     const { kind, apiVersion } = this;
-    const event = { type: 'MODIFIED', object: { kind, apiVersion, ...object } };
+    const event = { type, object: { kind, apiVersion, ...object } };
     const line = `${JSON.stringify(event)}\n`;
     const made = { resourceVersion, fields: entry.fields, line };
     this.changes.push(made);

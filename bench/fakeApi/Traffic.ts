@@ -22,6 +22,8 @@ export interface TrafficCounts {
   /** Bytes of JSON in lists before compression, by resource. */
   listedBytes: Record<string, number>;
   connections: number;
+  /** The most requests at one time, without watches. */
+  mostAtOnce: number;
   watched: Watched[];
   openWatches: number;
   /** When the first request arrived, in milliseconds since the epoch. */
@@ -35,6 +37,7 @@ function noTraffic(): Omit<TrafficCounts, 'bytes' | 'openWatches'> {
     probeBytes: 0,
     listedBytes: {},
     connections: 0,
+    mostAtOnce: 0,
     watched: [],
   };
 }
@@ -44,10 +47,17 @@ export class Traffic {
   openWatches = 0;
   private readonly sockets = new Set<Socket>();
   private counted = noTraffic();
+  private atOnce = 0;
   private closedBytes = 0;
   private bytesAtReset = 0;
 
   constructor(server: Server) {
+    server.on('request', ({ url = '' }, response: ServerResponse) => {
+      if (/[?&]watch=/.test(url)) return;
+      this.atOnce += 1;
+      this.counted.mostAtOnce = Math.max(this.counted.mostAtOnce, this.atOnce);
+      response.on('close', () => (this.atOnce -= 1));
+    });
     server.on('connection', (socket: Socket) => {
       this.sockets.add(socket);
       this.counted.connections += 1;

@@ -17,6 +17,8 @@ handleCalls({
   setReady: (args: [number, number, boolean]) => cluster.setReady(...args),
   reportPosition: (args: [number, number, number]) =>
     cluster.reportPosition(...args),
+  setSchedules: (schedule: string) => cluster.setSchedules(schedule),
+  snapshotCounts: () => cluster.snapshotCounts,
   setDelay: (ms: number) => {
     server.delayMs = ms;
   },

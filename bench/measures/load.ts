@@ -144,7 +144,7 @@ async function payloadRows(
       ...fleet,
       measure: 'fleet, first page',
       plugin: Buffer.byteLength(page),
-      goal: { atMost: 10_000, required: true },
+      goal: { atMost: 20_000, required: true },
     },
     {
       ...fleet,

@@ -95,7 +95,7 @@ test('changes the cluster that each kind of link names', async ({
     'www-web-1',
   );
   await open(
-    '/stateful-apps?cluster=staging&dataAtRisk=true&noRecentBackup=true',
+    '/stateful-apps?cluster=staging&protection=failing,unprotected,unknown',
   );
   await expect(page.getByRole('rowheader', { name: /^web/ })).toBeVisible();
 

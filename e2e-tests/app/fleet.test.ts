@@ -45,7 +45,7 @@ test('filters are kept in the URL and survive a reload', async ({
   await expect(rows).toHaveCount(3);
 });
 
-test('columns sort the fleet, and the risk filters narrow it', async ({
+test('columns sort the fleet, and the protection filter narrows it', async ({
   open,
   page,
   expectAccessible,
@@ -61,18 +61,16 @@ test('columns sort the fleet, and the risk filters narrow it', async ({
   await page.reload();
   await expect(names).toHaveText(['web', 'consul-persistent', 'consul']);
   await page.getByRole('button', { name: 'Filters', exact: true }).click();
-  for (const [name, parameter, filter = parameter] of [
-    ['Data at risk', 'dataAtRisk', 'singleCopy'],
-    ['No recent backup', 'noRecentBackup'],
-  ]) {
-    const answered = page.waitForResponse(
-      new RegExp(`/apps\\?.*${filter}=true`),
-    );
-    await page.getByRole('checkbox', { name }).click();
-    const { items } = await (await answered).json();
-    await expect(names).toHaveText(items.map(({ id }) => id.split('/')[2]));
-    await expect(page).toHaveURL(new RegExp(`${parameter}=true`));
-  }
+  const answered = page.waitForResponse(/\/apps\?.*protection=unprotected/);
+  await page.locator('#stateful-apps-protection').click();
+  await page.getByRole('option', { name: 'Not protected' }).click();
+  const { items } = await (await answered).json();
+  await expect(page.getByRole('listbox')).toBeHidden();
+  await expect(names).toHaveText(items.map(({ id }) => id.split('/')[2]));
+  await expect(page).toHaveURL(/protection=failing/);
+  await expect(
+    table.getByRole('button', { name: 'Set a schedule' }),
+  ).toHaveCount(items.length);
   await expectAccessible();
 });
 

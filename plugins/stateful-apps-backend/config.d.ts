@@ -275,6 +275,25 @@ export interface Config {
           };
     };
 
+    /** Scheduled VolumeSnapshots of the apps that are not Consul. */
+    snapshots?: {
+      /** Allows unattended snapshots in the namespaces of `repair.clusters`, with its credential. Default: `false`. */
+      enabled?: boolean;
+      /** For apps without the annotation `stateful-apps.io/backup-schedule`: an interval such as `6h`, a cron expression in UTC, or `off`. Default: `off`. */
+      schedule?: string;
+      /** The image for copies of etcd, and of apps whose image is not well known. It must have `sleep`. Default: the app's image. */
+      copyImage?: string;
+      /** Which scheduled sets of each app are kept. */
+      retention?: {
+        /** Keeps this many of the newest sets. At least 1. Default: `2`. */
+        last?: number;
+        /** Keeps the newest set of each of this many days (UTC). Default: `7`. */
+        daily?: number;
+        /** Keeps the newest set of each of this many weeks. Default: `0`. */
+        weekly?: number;
+      };
+    };
+
     /**
      * Notifies owners when their app gets worse. Requires Backstage's
      * notifications plugin.

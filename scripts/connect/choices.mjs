@@ -108,8 +108,11 @@ function validate(cluster, others) {
       }. Choose another with --name.`,
     );
   }
-  if (features.includes('volumes') && !features.includes('repair')) {
-    refuse('The feature volumes extends repair. Add repair to --features.');
+  const extension = features.find(it => ['snapshots', 'volumes'].includes(it));
+  if (extension && !features.includes('repair')) {
+    refuse(
+      `The feature ${extension} extends repair. Add repair to --features.`,
+    );
   }
   if (cluster.appSecrets && !features.includes('create')) {
     refuse(

@@ -143,6 +143,9 @@ export function buildConfig(all, backstage) {
       create,
       repair,
       backups,
+      snapshots: clusters.some(it => it.features.includes('snapshots'))
+        ? { enabled }
+        : undefined,
     },
     ...(setsPermissions && { permission: { enabled: true } }),
     backend: {

@@ -41,6 +41,17 @@ test('by default prints YAML with read access, and changes nothing', t => {
   assert.deepEqual([repo.snapshot(), cluster.writes()], [before, '']);
 });
 
+test('enables scheduled snapshots only as their own feature', t => {
+  const { connect } = setUp(t);
+  const snapshotsOf = options =>
+    parseAllDocuments(connect(options).stdout).at(-1).toJS().statefulApps
+      .snapshots;
+  assert.equal(snapshotsOf(ALL), undefined);
+  assert.deepEqual(snapshotsOf(`${ALL} --features snapshots`), {
+    enabled: true,
+  });
+});
+
 test('applies once, keeps secrets out of sight, and removes only its own bindings', async t => {
   const { repo, cluster, config, connect } = setUp(t, { '.dockerignore': '' });
   const first = connect(`${ALL} --prometheus monitoring/prometheus --apply -y`);

@@ -129,7 +129,14 @@ export function notesFor({
 }) {
   const has = feature => cluster.features.includes(feature);
   const formerHome = previous?.serviceAccountNamespace;
+  const unasked = all.clusters.filter(
+    ({ features }) =>
+      features.includes('repair') && !features.includes('snapshots'),
+  );
   return [
+    unasked.length > 0 &&
+      all.clusters.some(it => it.features.includes('snapshots')) &&
+      `Warning: the feature snapshots applies to every cluster with repairs, so apps in ${unasked.map(it => it.name).join(', ')} can get a schedule too.`,
     has('volumes') &&
       "Warning: the feature volumes lets the repair ServiceAccount change every PersistentVolume. Its token's holder can take any tenant's volume.",
     saved.keys?.backups &&

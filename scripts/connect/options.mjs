@@ -19,7 +19,8 @@ Options that you omit keep their saved values.
   --health-namespaces <list>   where apps are only probed, without a write role
   --[no-]read-all         shows the apps of all namespaces; default with patterns
   --add                   adds to the saved lists
-  --features <list>       create, repair, backups, volumes, or none (default)
+  --features <list>       create, repair, backups, snapshots, volumes, or none
+                          (default)
   --creators <list>       who may create apps: <group>, <group>=<namespace>,
                           * for all users, or none (default: administrators)
                           Example: --creators team-shop=shop
@@ -51,11 +52,12 @@ For all clusters:
   --yes, -y   asks nothing
   --help, -h  shows this text`;
 
-const FEATURES = ['create', 'repair', 'backups', 'volumes'];
+const FEATURES = ['create', 'repair', 'backups', 'snapshots', 'volumes'];
 const SYNONYMS = new Map([
   ['creation', 'create'],
   ['repairs', 'repair'],
   ['backup', 'backups'],
+  ['snapshot', 'snapshots'],
   ['volume', 'volumes'],
 ]);
 

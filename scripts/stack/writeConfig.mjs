@@ -52,6 +52,7 @@ export function writeConfig(
       create: createConfig(clusters),
       repair: repairConfig(clusters),
       backups: backupsConfig(clusters),
+      snapshots: { enabled: clusters.some(({ repair }) => repair) },
     },
   };
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });

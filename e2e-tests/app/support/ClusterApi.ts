@@ -98,6 +98,21 @@ export class ClusterApi {
     }
   }
 
+  /** Removes a StatefulSet's schedule, and then its namespace's VolumeSnapshots. */
+  async removeSchedule(namespace: string, name: string): Promise<void> {
+    await this.request(
+      'PATCH',
+      `/apis/apps/v1/namespaces/${namespace}/statefulsets/${name}`,
+      {
+        metadata: { annotations: { 'stateful-apps.io/backup-schedule': null } },
+      },
+    );
+    await this.request(
+      'DELETE',
+      `/apis/snapshot.storage.k8s.io/v1/namespaces/${namespace}/volumesnapshots`,
+    );
+  }
+
   async replicas(namespace: string, name: string): Promise<number> {
     const set = await this.request(
       'GET',

@@ -11,7 +11,7 @@ import { failuresOf } from '../Run';
 import { eventually } from '../settle';
 import { OwnedApp } from './OwnedApp';
 
-function sql(app: OwnedApp, query: string): Promise<string> {
+export function sql(app: OwnedApp, query: string): Promise<string> {
   return eventually(
     90_000,
     () =>
@@ -29,7 +29,7 @@ function sql(app: OwnedApp, query: string): Promise<string> {
   );
 }
 
-async function deploy(app: OwnedApp, owner?: string): Promise<void> {
+export async function deploy(app: OwnedApp, owner?: string): Promise<void> {
   const text = await readFile(
     join(app.run.checkout, 'e2e-tests/real-cluster/manifests/postgres.yaml'),
     'utf8',
@@ -41,12 +41,12 @@ async function deploy(app: OwnedApp, owner?: string): Promise<void> {
   await app.ready();
 }
 
-/** Starts PostgreSQL, writes rows and takes the recommended snapshot. */
+/** Starts PostgreSQL, writes rows and takes a snapshot. */
 export function saved(app: OwnedApp): Promise<void> {
   return app.step('the only copy gets a snapshot', async () => {
     await deploy(app);
     await sql(app, 'create table orders as select generate_series(1, 1000)');
-    await app.operate(await app.recommended('SingleCopy'));
+    await app.operate({ repair: 'snapshot-volumes' });
   });
 }
 

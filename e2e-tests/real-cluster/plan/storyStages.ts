@@ -18,6 +18,7 @@ import { nodesUpgraded } from '../nodes/upgradeLoop';
 import { zonalDisk } from '../nodes/zonalDisk';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
+import { appsProtected } from '../protection/appsProtected';
 import { majorityEmptied } from '../quorums/majorityEmptied';
 import { natsQueried } from '../members/natsQueried';
 import { quorumsCompared } from '../quorums/quorumsCompared';
@@ -52,6 +53,7 @@ export const LONG_STORIES = [
   stories('majority', majorityEmptied),
   stories('deleted', appsDeleted),
   stories('gitops', syncedWithFlux),
+  stories('protection', appsProtected),
   // These run last, because they cut the power of nodes.
   stories('clouds', cloudsImitated),
   stories('disasters', disastersSurvived),

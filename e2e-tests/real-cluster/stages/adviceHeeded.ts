@@ -40,7 +40,11 @@ export async function adviceHeeded(run: Run): Promise<void> {
   const { kubectl, report } = run;
   const namespace = namespaceOf(run, ADVISED);
   const path = `${appPath(refOf(run, ADVISED))}/advice`;
-  const advised = async () => ((await run.api.get(path)) as AdviceView).items;
+  // Only Backstage's administrator can enable backups, so no command does.
+  const advised = async () =>
+    ((await run.api.get(path)) as AdviceView).items.filter(
+      it => it.reason !== 'NoBackup' || it.requests,
+    );
   const folder = await mkdtemp(join(tmpdir(), 'advice-'));
 
   /** Follows docs/reference/recommendations.md: saves the YAML, then runs the commands. */

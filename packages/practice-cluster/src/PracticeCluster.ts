@@ -30,6 +30,8 @@ export interface PracticeClusterOptions {
   seed?: number;
   /** Whether PVCs get volumes in the default world. Default true. */
   storage?: boolean;
+  /** Whether the default world's storage takes VolumeSnapshots. Default false; the command enables it. */
+  snapshots?: boolean;
   /**
    * The default world's time when serving starts, in milliseconds since the
    * epoch. Default: now.

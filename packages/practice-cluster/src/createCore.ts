@@ -4,7 +4,9 @@ import { EventRecorder } from './controllers/EventRecorder';
 import { NodeLifecycleController } from './controllers/nodes/NodeLifecycleController';
 import { PodGarbageCollector } from './controllers/PodGarbageCollector';
 import { StatefulSetController } from './controllers/statefulset/StatefulSetController';
+import { createEphemeralClaims } from './controllers/storage/ephemeralClaims';
 import { LocalProvisioner } from './controllers/storage/LocalProvisioner';
+import { Snapshotter } from './controllers/storage/Snapshotter';
 import { StorageProtection } from './controllers/storage/StorageProtection';
 import { VolumeBinder } from './controllers/storage/VolumeBinder';
 import { VolumeFiller } from './controllers/storage/VolumeFiller';
@@ -25,6 +27,8 @@ export interface CoreOptions {
   store: ObjectStore;
   /** Whether there is a storage provider at the start. */
   storage: boolean;
+  /** Whether the storage takes VolumeSnapshots. */
+  snapshots?: boolean;
 }
 
 /**
@@ -73,12 +77,14 @@ export function createCore(options: CoreOptions): Core {
     machines.set(spec.name, machine);
     nodes.set(spec.name, { machine, kubelet });
   }
+  const snapshotter = new Snapshotter(store, clock, machines);
   const provisioner = new LocalProvisioner(
     store,
     clock,
     random,
     events,
     machines,
+    snapshotter,
   );
   return {
     runtime: DefaultPodRuntime.create(store, clock, network, nodes),
@@ -89,6 +95,8 @@ export function createCore(options: CoreOptions): Core {
       for (const { kubelet } of nodes.values()) kubelet.start();
       provisioner.start();
       provisioner.setOn(storage);
+      if (options.snapshots) snapshotter.start();
+      createEphemeralClaims(store, clock);
       new VolumeBinder(store, clock, events).start();
       new StorageProtection(store, clock).start();
       new VolumeResizer(store, clock, machines).start();

@@ -14,6 +14,8 @@ export interface WorldOptions {
   seed: number;
   /** Whether PVCs get volumes. */
   storage: boolean;
+  /** Whether the storage takes VolumeSnapshots. */
+  snapshots?: boolean;
   /** The world's time when it is returned, in milliseconds since the epoch. */
   now: number;
   /** If true, all apps are already running; otherwise none has started. */
@@ -24,11 +26,11 @@ export interface WorldOptions {
  * The default world: three nodes, the course's two apps and Consul with PVCs.
  */
 export function createWorld(options: WorldOptions): PracticeWorld {
-  const { seed, storage, now, settled } = options;
+  const { seed, storage, snapshots, now, settled } = options;
   const clock = VirtualClock.create(settled ? now - AGE_MS : now);
   const random = SeededRandom.create(seed);
   const store = DefaultObjectStore.create(clock, random);
-  const core = createCore({ clock, random, store, storage });
+  const core = createCore({ clock, random, store, storage, snapshots });
   createFirstWorld(store);
   core.start();
   const { machines, setStorage } = core;

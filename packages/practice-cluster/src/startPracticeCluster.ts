@@ -36,6 +36,7 @@ export async function startPracticeCluster(
     createWorld({
       seed: options.seed ?? 1,
       storage: options.storage ?? true,
+      snapshots: options.snapshots,
       now: options.now ?? Date.now(),
       settled: options.settled ?? true,
     });

@@ -15,6 +15,7 @@ import {
   FaultBoundary,
   preferOwnSettings,
   summarizeFault,
+  parseCopyImage,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GATEWAY_HEADER,
@@ -132,6 +133,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
     members: new MemberClient(client, tunnels),
     auditor,
     off,
+    copyImage: parseCopyImage(config.getOptional('statefulApps.snapshots')),
     shutdown: shutdown.signal,
   };
 

@@ -14,9 +14,8 @@ import { SnapshotOwners } from './auth/SnapshotOwners';
 import { createBackups } from './backups/createBackups';
 import { BackupRuns } from './backups/runs/BackupRuns';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
-import { readBackupSettings, readIntendedBackups } from './backups/settings';
+import { readIntendedBackups } from './backups/settings';
 import { CreatedApps } from './create/CreatedApps';
-import { readCreateSettings } from './create/settings';
 import { createAppAccess, createService } from './createServices';
 import { Dependencies } from './dependencies';
 import { ClaimRecords } from './history/ClaimRecords';
@@ -42,13 +41,14 @@ import { NoticeRetention } from './notifications/NoticeStore';
 import { startOwnerNotifications } from './notifications/OwnerNotifier';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { ViewerTracker } from './probe/ViewerTracker';
+import { readSettings } from './readSettings';
 import { createRepairs } from './repair/createRepairs';
 import { CurrentRuns } from './repair/CurrentRuns';
 import { NodeLeases } from './repair/NodeLeases';
 import { RecoveryChecks } from './repair/recovery/RecoveryChecks';
 import { RecoveryResults } from './repair/recovery/RecoveryResults';
 import { RepairTraces } from './repair/RepairTraces';
-import { readRepairSettings } from './repair/settings';
+import { expireCopies } from './repair/volumes/expireCopies';
 import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
 import { withPodStart } from './repair/withPodStart';
 import { withSnapshotToken } from './repair/withSnapshotToken';
@@ -132,13 +132,14 @@ export async function start(
   });
   teardown.add(() => Promise.all([recorder.stop(), fleet.stop(), runs.stop()]));
   const traces = new RepairTraces({ knex, clock, logger });
-  const backupSettings = readBackupSettings(deps.config);
-  backupSettings.disabled =
-    boundary.summaryOf('backup') ?? backupSettings.disabled;
-  const backupStatuses = new BackupStatuses(backupSettings);
-  const createSettings = readCreateSettings(deps.config);
-  createSettings.fault = boundary.summaryOf('create');
-  createSettings.off = createSettings.fault ?? createSettings.off;
+  const isDatabaseInMemory = await retry.run(() => isInMemory(knex));
+  const {
+    backupSettings,
+    repairSettings: settings,
+    snapshotSettings,
+    createSettings,
+  } = readSettings(deps.config, boundary, { isDatabaseInMemory });
+  const backupStatuses = new BackupStatuses(backupSettings, snapshotSettings);
   const access = createAppAccess({
     ...deps,
     appType,
@@ -187,10 +188,6 @@ export async function start(
   });
   teardown.add(() => clusters.stop());
   teardown.add(claimRecords.start(ref => clusters.isGone(ref)));
-  const settings = readRepairSettings(deps.config, {
-    isDatabaseInMemory: await retry.run(() => isInMemory(knex)),
-  });
-  settings.off = boundary.summaryOf('repair') ?? settings.off;
   const named = configuredClusters(given.config.getOptional('statefulApps'));
   const adminAlerts = new AdminAlerts({
     ...deps,
@@ -203,6 +200,9 @@ export async function start(
     ...access,
     settings: backupSettings,
     statuses: backupStatuses,
+    snapshotSettings,
+    fleet,
+    volumeFacts: withVolumeFacts({ addTo: async it => it }, { gateway, fleet }),
     repairSettings: settings,
     isRetired: cluster => fleet.isUnlisted(cluster) && !named.has(cluster),
     backupStore,
@@ -235,6 +235,7 @@ export async function start(
         withVolumeFacts(new NodeLeases({ gateway, clock }), {
           gateway,
           fleet,
+          config: deps.config,
         }),
         deps,
       ),
@@ -352,6 +353,7 @@ export async function start(
     apps,
   });
   void recoveryChecks.runUnattended(shutdown.signal);
+  void expireCopies({ ...deps, fleet, settings }, shutdown.signal);
   const trends = new TrendsService({
     ...deps,
     ...access,
@@ -366,6 +368,7 @@ export async function start(
     createSettings,
     repairSettings: settings,
     backupSettings,
+    snapshotSettings,
     storage: backups.storage,
     recoveryChecks,
     owners: access.owners,

@@ -46,11 +46,14 @@ function kindOf(reason: FailureMode): ProblemKind | undefined {
 
 /** The app's present problems that are worth an administrator's attention. */
 export function seriousProblems(view: AppView, now: string): ProblemKind[] {
-  const { verdict, backup } = view;
+  const { verdict, backup, protection } = view;
+  const isFailing = backup
+    ? backup.state === 'failed' || backup.state === 'overdue'
+    : protection?.state === 'failing';
   const kinds: Array<ProblemKind | false | undefined> = [
     verdict.state === 'needs-person' && kindOf(verdict.reason),
     backup?.missingData?.reason === 'KeysDropped' && 'keys',
-    (backup?.state === 'failed' || backup?.state === 'overdue') && 'backup',
+    isFailing && 'backup',
     certificateNotice(view, now) && 'certificate',
   ];
   return kinds.flatMap(it => it || []);
@@ -63,6 +66,8 @@ export function hasEnded(
   now: string,
 ): boolean {
   if (seriousProblems(view, now).includes(kind)) return false;
+  if (kind === 'backup' && view.kind !== 'consul')
+    return view.protection !== undefined && view.protection.state !== 'unknown';
   if (kind === 'keys' || kind === 'backup') return view.backup !== undefined;
   if (kind === 'certificate')
     return Date.parse(view.certificateExpiresAt ?? '') > Date.parse(now);

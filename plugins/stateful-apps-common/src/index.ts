@@ -255,6 +255,7 @@ export {
   type SetupView,
   type SetView,
   type SiblingView,
+  type SnapshotCopyView,
   type SnapshotCounts,
   type SnapshotsView,
   type SnapshotView,
@@ -277,6 +278,9 @@ export {
   type TurnView,
   type UpdateStrategy,
   type Verdict,
+  PROTECTION_STATES,
+  type Protection,
+  type ProtectionState,
   type VolumeSwap,
   type VolumeView,
 } from './model';

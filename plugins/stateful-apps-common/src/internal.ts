@@ -16,6 +16,11 @@ export {
 export { advise, overviewOf } from './advise/advise';
 /** @internal */
 export {
+  NO_SNAPSHOT_CRDS,
+  toolEvidenceLeftMs,
+} from './assess/protection/snapshotEvidence';
+/** @internal */
+export {
   ANNOTATION_FIELD_MANAGERS,
   ANNOTATION_PREPARED_FOR,
   ANNOTATION_RECREATION,
@@ -159,7 +164,11 @@ export { findMissingData } from './backups/missingData';
 /** @internal */
 export { isForeignBackup } from './backups/ownership';
 /** @internal */
-export { expiredBackups, type RetentionPolicy } from './backups/retention';
+export {
+  expiredBackups,
+  type RetentionPolicy,
+  type RetentionTiers,
+} from './backups/retention';
 /** @internal */
 export {
   type BackupSchedule,
@@ -601,6 +610,25 @@ export { isPaced } from './repair/operations/shared/pacedRollout';
 /** @internal */
 export { awaitsHandBack } from './repair/operations/shared/storageSteps';
 /** @internal */
+export {
+  expiredSnapshots,
+  knowsSnapshots,
+  unusedSnapshots,
+} from './repair/operations/snapshots/expiredSnapshots';
+/** @internal */
+export {
+  planScheduledSet,
+  type ScheduledSetPlan,
+} from './repair/operations/snapshots/planScheduledSet';
+/** @internal */
+export {
+  outcomeOfSet,
+  scheduledSetName,
+  scheduledSets,
+  SET_SPACING_MS,
+  type SetOutcome,
+} from './repair/operations/snapshots/scheduledSets';
+/** @internal */
 export { withAppResources } from './repair/operations/snapshots/staging';
 /** @internal */
 export {
@@ -732,6 +760,7 @@ export {
   expansionPatch,
   finalizersPatch,
   patchOf,
+  schedulePatch,
   type PatchRequest,
   pauseRolloutsPatch,
   selectorPatch,

@@ -12,7 +12,7 @@ async function main(): Promise<void> {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => process.exit(0));
   }
-  const cluster = await startPracticeCluster(options);
+  const cluster = await startPracticeCluster({ ...options, snapshots: true });
   writePrivateFile(options.kubeconfig, cluster.kubeconfig());
   if (options.tokens) {
     const { read, probe, create, repair, backup, admin } = cluster.tokens;

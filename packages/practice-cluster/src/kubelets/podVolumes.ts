@@ -1,3 +1,4 @@
+import { claimNameOf } from '../controllers/storage/ephemeralClaims';
 import { Volume } from '../programs/Volume';
 import { Clock, KubeObject, ObjectStore } from '../types';
 import { dataVolume } from './dataVolume';
@@ -53,14 +54,8 @@ function mount(
     }
     return found ?? machine.makeDirectory(path);
   }
-  if (source.persistentVolumeClaim) {
-    return mountClaim(
-      source.persistentVolumeClaim.claimName,
-      pod,
-      machine,
-      store,
-    );
-  }
+  const claim = claimNameOf(pod, source);
+  if (claim) return mountClaim(claim, pod, machine, store);
   if (source.configMap || source.secret) {
     return dataVolume(source, namespace, store, clock);
   }

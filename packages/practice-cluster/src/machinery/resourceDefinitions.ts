@@ -29,6 +29,7 @@ const CLUSTER_SCOPED = { namespaced: false };
 /** For resources whose controller is not simulated. */
 const ALWAYS_EMPTY = { alwaysEmpty: true };
 const WORKLOAD = { ...ALWAYS_EMPTY, categories: ['all'] };
+const SNAPSHOT = 'snapshot.storage.k8s.io';
 const RBAC = 'rbac.authorization.k8s.io';
 
 /** Every resource that can be listed, in the order of discovery. */
@@ -120,6 +121,14 @@ export const RESOURCE_DEFINITIONS: readonly ResourceDefinition[] = [
   inGroup(RBAC, 'clusterroles', 'ClusterRole', CLUSTER_SCOPED),
   inGroup(RBAC, 'rolebindings', 'RoleBinding'),
   inGroup(RBAC, 'roles', 'Role'),
+  inGroup(SNAPSHOT, 'volumesnapshotclasses', 'VolumeSnapshotClass', {
+    ...CLUSTER_SCOPED,
+    shortNames: ['vsclass'],
+  }),
+  inGroup(SNAPSHOT, 'volumesnapshots', 'VolumeSnapshot', {
+    shortNames: ['vs'],
+    subresources: ['status'],
+  }),
   inGroup('storage.k8s.io', 'storageclasses', 'StorageClass', {
     ...CLUSTER_SCOPED,
     shortNames: ['sc'],

@@ -79,10 +79,12 @@ export class PracticeClusterStage implements ClusterStage {
     private readonly data: DataPlace,
     /** Name of the StatefulSet: Consul, unless another app is named. */
     readonly set: string = data === 'claim' ? 'consul-persistent' : 'consul',
+    { snapshots = false } = {},
   ) {
     this.world = createWorld({
       seed,
       storage: true,
+      snapshots,
       now: START,
       settled: true,
     });

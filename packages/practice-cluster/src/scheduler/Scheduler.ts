@@ -3,6 +3,7 @@ import { timestamps } from '../clock/timestamps';
 import { EventRecorder } from '../controllers/EventRecorder';
 import { keyOf } from '../controllers/keyOf';
 import { splitKey } from '../controllers/splitKey';
+import { claimNameOf } from '../controllers/storage/ephemeralClaims';
 import { storageNames } from '../controllers/storage/storageNames';
 import { Clock, KubeObject, ObjectStore, Random } from '../types';
 import { chooseNode } from './chooseNode';
@@ -123,7 +124,7 @@ export class Scheduler {
   private claimsOf(pod: KubeObject): KubeObject[] | string {
     const claims: KubeObject[] = [];
     for (const volume of pod.spec.volumes ?? []) {
-      const name = volume.persistentVolumeClaim?.claimName;
+      const name = claimNameOf(pod, volume);
       if (!name) continue;
       const claim = this.store.get(CLAIMS, pod.metadata.namespace, name);
       if (!claim) return `persistentvolumeclaim "${name}" not found`;

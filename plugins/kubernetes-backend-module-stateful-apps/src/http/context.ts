@@ -24,6 +24,8 @@ export interface GatewayContext {
   auditor: AuditorService;
   /** For each use that is disabled, the reason and the fix. */
   off: Partial<Record<WriteUse, string>>;
+  /** `statefulApps.snapshots.copyImage`. */
+  copyImage?: string;
   /** Aborted when the backend shuts down. */
   shutdown: AbortSignal;
 }

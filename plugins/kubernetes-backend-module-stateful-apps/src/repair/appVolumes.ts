@@ -18,6 +18,7 @@ import {
 import { z } from 'zod';
 import { parameterSchemas } from '../http/parameters';
 import { isConfigCheck, requireConfigCheckOf } from './configCheckPod';
+import { isCopyPod, requireCopyOf } from './copyPod';
 import { isolatedPod } from './isolatedMetadata';
 import { requireOnly } from './objectWrite';
 
@@ -29,6 +30,8 @@ export interface AppWrite {
   resource: RepairResource;
   name: string;
   body: unknown;
+  /** The image that a copy may run besides the app's. */
+  copyImage?: string;
 }
 
 type Read = (resource: RepairResource, name: string) => Promise<unknown>;
@@ -166,9 +169,10 @@ function foreignFinalizers(object: unknown): string | undefined {
 
 /** The PVCs whose data a write touches. `undefined` stands for an object that must not be used. */
 async function claimsTouchedBy(
-  { verb, resource, name, namespace, body }: AppWrite,
+  write: AppWrite,
   read: Read,
 ): Promise<Array<string | undefined>> {
+  const { app, verb, resource, name, namespace, body } = write;
   const snapshotNamed = async (it: string) =>
     projectObject('volumesnapshots', await read('volumesnapshots', it));
   const volumeNamed = async (it: string) => {
@@ -180,6 +184,12 @@ async function claimsTouchedBy(
   };
   switch (`${verb} ${resource}`) {
     case 'create pods':
+      if (isCopyPod(body))
+        return Promise.all(
+          requireCopyOf(await read('statefulsets', app), body, write).map(
+            async it => (await snapshotNamed(it))?.claim,
+          ),
+        );
       return requireOnly(stagingPod, body, 'staging pod').spec.volumes.map(
         it => it.persistentVolumeClaim.claimName,
       );
@@ -272,7 +282,7 @@ function requireUnselected(set: unknown, pod: unknown): void {
 
 /**
  * Throws `InputError` unless the snapshot, the PersistentVolume and the PVC of a
- * write all belong to one PVC of the app. A staging pod may mount several. It trusts
+ * write all belong to one PVC of the app. A staging pod or a copy may mount several. It trusts
  * only the cluster.
  */
 export async function requireOwnVolume(

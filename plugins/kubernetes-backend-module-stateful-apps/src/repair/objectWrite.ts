@@ -1,4 +1,6 @@
 import { InputError } from '@backstage/errors';
+import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
+import { parseBackupSchedule } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairResource,
   RepairResourceDefinition,
@@ -74,6 +76,21 @@ const PATCHES: Partial<Record<RepairResource, z.ZodType>> = {
     }),
   }),
 };
+
+/** A patch that sets the schedule is approved without typing, so it changes nothing else. */
+const schedulePatch = z.strictObject({
+  metadata: z.strictObject({
+    uid: z.string(),
+    annotations: z.strictObject({
+      [ANNOTATION_BACKUP_SCHEDULE]: z
+        .string()
+        .refine(
+          text => parseBackupSchedule(text).type !== 'invalid',
+          'is not a schedule',
+        ),
+    }),
+  }),
+});
 
 /** Throws `InputError` that names the first field that is not allowed. */
 export function requireOnly<T>(
@@ -155,6 +172,9 @@ export async function objectWrite(
   if (!z.looseObject({}).safeParse(body).success) {
     throw new InputError('The patch must be an object.');
   }
+  const { metadata } = body as { metadata?: { annotations?: object } };
+  if (ANNOTATION_BACKUP_SCHEDULE in Object(metadata?.annotations))
+    requireOnly(schedulePatch, body, 'patch of a schedule');
   const allowed = PATCHES[ref.resource.name];
   if (allowed && !ref.app)
     requireOnly(allowed, body, `patch of a ${ref.resource.kind}`);

@@ -118,6 +118,7 @@ export function serveObject(verb: RepairResourceVerb) {
           {
             ...ref,
             app: ref.app,
+            copyImage: context.copyImage,
             verb,
             resource: resource.name,
             body: JSON.parse(write.body),

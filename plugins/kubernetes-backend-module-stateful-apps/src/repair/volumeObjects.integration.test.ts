@@ -46,6 +46,28 @@ describe('the objects of volume operations', () => {
     expect(requests()).toContain('PATCH /api/v1/persistentvolumes/pv');
   });
 
+  it('lets a patch of the schedule change nothing else', async () => {
+    const patch = (schedule: string, annotations = {}, more = {}) =>
+      send('PATCH', 'statefulsets/web', {
+        metadata: {
+          uid: '1',
+          annotations: {
+            'stateful-apps.io/backup-schedule': schedule,
+            ...annotations,
+          },
+        },
+        ...more,
+      });
+    for (const refused of [
+      await patch('sometimes'),
+      await patch('6h', { other: 'x' }),
+      await patch('6h', {}, { spec: { replicas: 0 } }),
+    ])
+      expect(refused.status).toBe(400);
+    expect(requests()).toEqual([]);
+    expect((await patch('0 3 * * *')).ok).toBe(true);
+  });
+
   it('lets no volume change hands', async () => {
     volumeOf('course');
     const spec = { ...retain.spec, claimRef: { name: 'mine' } };

@@ -4,40 +4,6 @@ import { findExamples } from '../__testUtils__/findExamples';
 import { startScaffolder } from '../__testUtils__/startScaffolder';
 import { systemClock } from '../lib/wait';
 
-// The practice cluster has no snapshot API, which one example requires.
-jest.mock('practice-cluster/src/machinery/resourceDefinitions', () => {
-  const { RESOURCE_DEFINITIONS } = jest.requireActual(
-    'practice-cluster/src/machinery/resourceDefinitions',
-  );
-  const define = (name, kind, namespaced) => ({
-    name,
-    kind,
-    namespaced,
-    singular: kind.toLowerCase(),
-    group: 'snapshot.storage.k8s.io',
-    version: 'v1',
-  });
-  return {
-    RESOURCE_DEFINITIONS: [
-      ...RESOURCE_DEFINITIONS,
-      define('volumesnapshots', 'VolumeSnapshot', true),
-      define('volumesnapshotclasses', 'VolumeSnapshotClass', false),
-    ],
-  };
-});
-
-jest.mock('practice-cluster/src/machinery/schema/types/groupTypes', () => ({
-  GROUP_TYPES: `${
-    jest.requireActual('practice-cluster/src/machinery/schema/types/groupTypes')
-      .GROUP_TYPES
-  }VolumeSnapshot
-  apiVersion string, kind string, metadata ObjectMeta~, spec any, status any
-VolumeSnapshotClass
-  apiVersion string, kind string, metadata ObjectMeta~, driver string,
-  deletionPolicy string
-`,
-}));
-
 // Repairs compare the cluster's time with the backend's, so both run in real time.
 const TIMEOUT_MS = 600_000;
 
@@ -55,22 +21,6 @@ async function until(isTrue) {
     if (Date.now() > deadline) throw new Error(`Never true: ${isTrue}`);
     await systemClock.sleep(500);
   }
-}
-
-function addSnapshotDriver({ store }) {
-  store.create('volumesnapshotclasses', {
-    apiVersion: 'snapshot.storage.k8s.io/v1',
-    kind: 'VolumeSnapshotClass',
-    metadata: { name: 'local' },
-    driver: 'local.practice-cluster',
-    deletionPolicy: 'Delete',
-  });
-  return () =>
-    store.list('volumesnapshots', 'course').forEach(({ metadata }) =>
-      store.update('volumesnapshots', 'course', metadata.name, draft => {
-        draft.status = { readyToUse: true };
-      }),
-    );
 }
 
 /** The app of a step, as its user sees and changes it. */
@@ -213,8 +163,7 @@ it('finds the examples of the README and of other pages', () => {
 it.concurrent.each(examples.map(it => [it.title, it]))(
   'the example in %s works as pasted',
   async (_, example) => {
-    const cluster = await startPracticeCluster();
-    const driver = setInterval(addSnapshotDriver(cluster), 500);
+    const cluster = await startPracticeCluster({ snapshots: true });
     const stack = await startScaffolder(cluster, example);
     try {
       const { steps } = example.spec;
@@ -236,7 +185,6 @@ it.concurrent.each(examples.map(it => [it.title, it]))(
       });
       for (const check of checks.values()) await check(log);
     } finally {
-      clearInterval(driver);
       await stack.stop();
       await cluster.close();
     }

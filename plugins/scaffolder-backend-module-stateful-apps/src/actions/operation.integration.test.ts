@@ -56,6 +56,11 @@ describe('stateful-apps:operation', () => {
 
   it.each([
     ['snapshot-volumes', { snapshotName: 'new' }, { name: 'new' }],
+    [
+      'copy-snapshot',
+      { snapshot: 'first', ordinal: 1 },
+      { snapshot: 'first', ordinal: 1 },
+    ],
     ['delete-snapshot', { snapshot: 'first' }, { snapshot: 'first' }],
     [
       'restore-volumes',

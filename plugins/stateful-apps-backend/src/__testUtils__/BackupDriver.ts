@@ -42,6 +42,10 @@ const TURN_MS = 100;
 
 interface Options {
   data?: DataPlace;
+  /** The app under test. Default: Consul. */
+  set?: string;
+  /** Whether the cluster takes VolumeSnapshots. */
+  snapshots?: boolean;
   /** Default: a SQLite file. */
   knex?: Knex;
   /** Added to `statefulApps.backups`. */
@@ -93,7 +97,12 @@ export class BackupDriver extends PracticeClusterStage {
   #options!: Options;
 
   static async start(options: Options = {}): Promise<BackupDriver> {
-    const stage = new BackupDriver(1, options.data ?? 'container');
+    const stage = new BackupDriver(
+      1,
+      options.data ?? 'container',
+      options.set,
+      options,
+    );
     stage.#options = options;
     await stage.prepare();
     await options.prepare?.(stage);

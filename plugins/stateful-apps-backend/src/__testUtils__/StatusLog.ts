@@ -8,6 +8,8 @@ const LAG_MS = 2_500;
 const QUIET = [
   'snapshot-volumes',
   'delete-snapshot',
+  'copy-snapshot',
+  'delete-copy',
   'delete-claim',
   'renew-certificate',
   'force-leave',

@@ -15,6 +15,7 @@ import {
   ForecastQuestion,
   ForecastView,
   HealthState,
+  ProtectionState,
   HistoryView,
   LogStreamMessage,
   LogsView,
@@ -61,6 +62,8 @@ export interface ListAppsRequest {
   entityRef?: string;
   /** Only apps for which `isDataAtRisk` is true. */
   dataAtRisk?: boolean;
+  /** Only apps in one of these protection states. */
+  protection?: ProtectionState[];
   /** Only apps with `hasSingleCopy`. */
   singleCopy?: boolean;
   /** Only apps with `hasUnknownCopies`. */

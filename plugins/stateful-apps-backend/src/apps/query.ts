@@ -67,10 +67,7 @@ export function matchesQuery(
     !view.adviceReasons?.some(it => isOneOf<string>(it, query.recommendations))
   )
     return false;
-  if (query.singleCopy && !summary.hasSingleCopy) return false;
-  if (query.unknownCopies && !summary.hasUnknownCopies) return false;
-  if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
-  if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
+  if (!matchesRisks(summary, query, nowMs)) return false;
   if (!matchesOwners(owners, query)) return false;
   if (!query.search && !query.nodes) return true;
   const nodes = view.identities.flatMap(it => it.place?.node ?? []);
@@ -96,6 +93,18 @@ export function matchesQuery(
     hasObjectNamed(view, search) ||
     (view.adviceReasons ?? []).some(it => it.toLowerCase() === search)
   );
+}
+
+function matchesRisks(
+  summary: AppSummary,
+  query: ListAppsRequest,
+  nowMs: number,
+): boolean {
+  if (!isOneOf(summary.protection?.state, query.protection)) return false;
+  if (query.singleCopy && !summary.hasSingleCopy) return false;
+  if (query.unknownCopies && !summary.hasUnknownCopies) return false;
+  if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
+  return !query.noRecentBackup || hasNoRecentBackup(summary, nowMs);
 }
 
 /** Whether the search names a pod, PVC or PersistentVolume of the app, as an alert does. */

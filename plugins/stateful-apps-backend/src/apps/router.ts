@@ -91,6 +91,7 @@ export function createRouter(options: {
         search: query.search,
         entityRef: query.entityRef,
         dataAtRisk: query.dataAtRisk,
+        protection: query.protection,
         singleCopy: query.singleCopy,
         unknownCopies: query.unknownCopies,
         noRecentBackup: query.noRecentBackup,

@@ -18,7 +18,6 @@ import { Prunable } from '../history/retention';
 import { Clock } from '../lib/clock';
 import { AdminAlerts } from '../notifications/AdminAlerts';
 import { IncidentRecipients } from '../notifications/IncidentRecipients';
-import { readNotificationDelay } from '../notifications/OwnerNotifier';
 import { repairDisabledReason, RepairSettings } from '../repair/settings';
 import { AppLookup } from '../state/AppLookup';
 import { AppStore } from '../state/AppStore';
@@ -28,27 +27,27 @@ import {
   BackupStorage,
   createBackupStorage,
 } from './repository/createBackupStorage';
-import { BackupMonitor } from './runs/BackupMonitor';
-import { BackupNotifier } from './runs/BackupNotifier';
 import { BackupRunner } from './runs/BackupRunner';
-import { BackupRuns } from './runs/BackupRuns';
-import { BackupScheduler } from './runs/BackupScheduler';
-import { BackupSlots } from './runs/BackupSlots';
-import { BackupStates } from './runs/BackupStates';
-import { BackupStatuses } from './runs/BackupStatuses';
+import { BackupStrategy } from './runs/BackupScheduler';
+import { ConsulStatus } from './runs/ConsulStatus';
+import { ConsulStrategy } from './runs/ConsulStrategy';
 import { LiveSnapshots } from './runs/LiveSnapshots';
-import { RepairActivity } from './runs/RepairActivity';
 import { AuditedBackupService } from './service/AuditedBackupService';
 import { AuthorizedBackupService } from './service/AuthorizedBackupService';
 import { BackupAccess } from './service/BackupAccess';
 import { BackupService } from './service/BackupService';
 import { DefaultBackupService } from './service/DefaultBackupService';
 import { BackupSettings, scheduleWarnings } from './settings';
+import {
+  createRunParts,
+  RunParts,
+  ScheduleOptions,
+  startSchedules,
+} from './startSchedules';
 import { RestoreSource } from './types';
 
-interface Options {
+interface Options extends ScheduleOptions {
   settings: BackupSettings;
-  statuses: BackupStatuses;
   repairSettings: RepairSettings;
   /** From the extension point. */
   backupStore?: BackupStore;
@@ -85,25 +84,40 @@ export interface Backups {
   stop(): Promise<void>;
 }
 
-/** Assembles backups and starts their scheduler. If they are disabled, the service only says why. */
+/** Assembles backups, and starts the scheduler of backups and snapshots. If backups are disabled, the service only says why. */
 export async function createBackups(options: Options): Promise<Backups> {
   const { disabled } = options.settings;
-  const { inner, ...backups } = disabled
-    ? { inner: undefined, memories: [], stop: async () => {} }
-    : await startBackups(options);
+  const parts = { ...options, ...createRunParts(options) };
+  const consul = disabled ? undefined : await startBackups(parts);
+  const { inner, forRestore, storage } = consul ?? {};
+  const { memories, stop } = await startSchedules(parts, consul?.strategy);
   const authorized = new AuthorizedBackupService({
     ...options,
     inner,
     whyNoRepairs: ref => repairDisabledReason(options.repairSettings, ref),
   });
   const service = new AuditedBackupService({ ...options, inner: authorized });
-  return { ...backups, service, disabled };
+  return {
+    service,
+    disabled,
+    forRestore,
+    storage,
+    memories,
+    async stop() {
+      await Promise.all([stop(), consul?.stop()]);
+    },
+  };
 }
 
 async function startBackups(
-  options: Options,
-): Promise<Omit<Backups, 'service'> & { inner: BackupService }> {
-  const { settings, adminAlerts, knex, clock, config, logger } = options;
+  options: Options & RunParts,
+): Promise<
+  Pick<Backups, 'forRestore' | 'storage' | 'stop'> & {
+    inner: BackupService;
+    strategy: BackupStrategy;
+  }
+> {
+  const { settings, adminAlerts, clock, logger } = options;
   const storage = await createBackupStorage({
     ...options,
     store: options.backupStore,
@@ -117,10 +131,6 @@ async function startBackups(
     storage,
     storeError,
     repository,
-    slots: new BackupSlots(clock),
-    runs: new BackupRuns(knex),
-    states: new BackupStates(knex, clock),
-    repairs: new RepairActivity(knex),
     snapshots: new LiveSnapshots({ apps, gateway, clock }),
     access: new BackupAccess({ ...options, repository }),
     rehearsals: new Rehearsals({
@@ -131,11 +141,8 @@ async function startBackups(
     }),
   };
   const { access, rehearsals } = parts;
-  const delayMs = readNotificationDelay(config);
-  const notifier = new BackupNotifier({ ...parts, delayMs });
-  const monitor = new BackupMonitor({
+  const status = new ConsulStatus({
     ...parts,
-    notifier,
     isAlerted: () => storeError !== undefined && adminAlerts.hasRecipients,
   });
   const runner = new BackupRunner({
@@ -143,7 +150,6 @@ async function startBackups(
     ownersOf: record => access.ownersOf(record),
     rehearsing: () => rehearsals.inUse(),
   });
-  const scheduler = new BackupScheduler({ ...parts, runner, monitor });
 
   if (storeError) {
     const title = 'Consul backups need a persistent store';
@@ -161,11 +167,9 @@ async function startBackups(
     scope: 'local',
     fn: () => storage.maintain(),
   });
-  runner.onFinished = () => scheduler.wake();
-  scheduler.start();
 
   return {
-    inner: new DefaultBackupService({ ...parts, runner, monitor }),
+    inner: new DefaultBackupService({ ...parts, runner, status }),
     forRestore: {
       repository,
       taker: runner,
@@ -173,9 +177,7 @@ async function startBackups(
       resolveBackup: (...parameters) => access.resolve(...parameters),
     },
     storage,
-    memories: [parts.runs, parts.states],
-    async stop() {
-      await Promise.all([scheduler.stop(), runner.stop(), rehearsals.stop()]);
-    },
+    strategy: new ConsulStrategy({ ...parts, runner, status }),
+    stop: () => rehearsals.stop(),
   };
 }

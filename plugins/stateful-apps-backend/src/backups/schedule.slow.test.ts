@@ -64,7 +64,9 @@ describe('scheduled backups', () => {
       return done.length >= count && all;
     });
   const advice = async () =>
-    JSON.stringify((await stage.api('/advice')).body).includes('NoBackup');
+    JSON.stringify((await stage.api('/advice')).body.items).includes(
+      'NoBackup',
+    );
   const titles = () =>
     stage.notifications
       .filter(({ payload }) => payload.topic === 'backup')

@@ -23,6 +23,9 @@ const PATH = 'statefulApps.backups';
 
 const DEFAULT_SCHEDULE = '6h';
 
+/** The part of `statefulApps` that has a default schedule. */
+type Section = 'backups' | 'snapshots';
+
 /** A schedule, and where it is set. */
 export interface Schedule {
   text: string;
@@ -91,10 +94,44 @@ function disabled(reason: string): BackupSettings {
   return { disabled: reason, clusters: new Map(), warnings: [] };
 }
 
-function readSchedule(config: Config, key: string): Schedule | undefined {
+export function readSchedule(
+  config: Config,
+  key: string,
+): Schedule | undefined {
   const value = config.getOptional(key);
   if (value === undefined || value === null) return undefined;
   return toSchedule(textOf(value) ?? JSON.stringify(value), 'config');
+}
+
+export function readCount(
+  config: Config,
+  key: string,
+  minimum: number,
+): number | undefined {
+  const value = config.getOptionalNumber(key);
+  if (value !== undefined && !(Number.isInteger(value) && value >= minimum)) {
+    throw new Error(
+      `${key} is ${value}. Use a whole number of at least ${minimum}.`,
+    );
+  }
+  return value;
+}
+
+/** Returns `policy`, unless the config has another rule. A mistyped rule would silently delete what it was meant to keep. */
+export function requireRules<T extends object>(
+  config: Config,
+  key: string,
+  policy: T,
+): T {
+  const rules = Object.keys(policy);
+  const unknown = config
+    .getOptionalConfig(key)
+    ?.keys()
+    .find(name => !rules.includes(name));
+  if (!unknown) return policy;
+  throw new Error(
+    `${key}.${unknown} is not a retention rule. Use ${rules.slice(0, -1).join(', ')} or ${rules.at(-1)}.`,
+  );
 }
 
 /** The keys of Backstage's task schedules. Only `frequency` has an effect here. */
@@ -123,31 +160,32 @@ function textOf(value: JsonValue | undefined): string | undefined {
 /** Why a schedule probably does not run as it was meant, with the name of its setting. */
 export function describeAmbiguity(
   schedule: Schedule | undefined,
+  section: Section = 'backups',
 ): string | undefined {
   const warning = warningOf(schedule);
   if (!warning) return undefined;
   const setting =
     schedule?.source === 'annotation'
       ? `The annotation ${ANNOTATION_BACKUP_SCHEDULE}`
-      : `${PATH}.schedule`;
-  return `${setting}: ${warning} Until then, retention keeps all earlier backups.`;
+      : `statefulApps.${section}.schedule`;
+  return `${setting}: ${warning} Until then, retention keeps all earlier ${section}.`;
 }
 
-function warningOf(schedule: Schedule | undefined): string | undefined {
+export function warningOf(schedule: Schedule | undefined): string | undefined {
   return schedule && 'warning' in schedule.parsed
     ? schedule.parsed.warning
     : undefined;
 }
 
 /** The problems of all schedules in the config, for the log and the setup check. */
-export function scheduleWarnings({
-  schedule,
-  warnings,
-}: BackupSettings): string[] {
+export function scheduleWarnings(
+  { schedule, warnings = [] }: { schedule?: Schedule; warnings?: string[] },
+  section: Section = 'backups',
+): string[] {
   const problem =
     schedule?.parsed.type === 'invalid'
-      ? `${PATH}.schedule is invalid. ${schedule.parsed.error}`
-      : describeAmbiguity(schedule);
+      ? `statefulApps.${section}.schedule is invalid. ${schedule.parsed.error}`
+      : describeAmbiguity(schedule, section);
   return problem ? [...warnings, problem] : warnings;
 }
 
@@ -188,7 +226,7 @@ function checkCron(
 
 /** The annotation overrides the config. */
 export function scheduleOf(
-  settings: BackupSettings,
+  settings: Pick<BackupSettings, 'schedule'>,
   set: StatefulSetFacts,
 ): Schedule | undefined {
   const annotation = set.annotations[ANNOTATION_BACKUP_SCHEDULE] ?? '';

@@ -1,4 +1,7 @@
-import { HEALTH_STATES } from '@stateful-apps/backstage-plugin-common';
+import {
+  HEALTH_STATES,
+  PROTECTION_STATES,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   ADVICE_REASONS,
   APP_SORT_KEYS,
@@ -64,6 +67,7 @@ export const listQuerySchema = z
     search: z.string().max(100).optional(),
     entityRef: z.string().min(1).max(400).optional(),
     dataAtRisk: flag,
+    protection: several(z.enum(PROTECTION_STATES)),
     singleCopy: flag,
     unknownCopies: flag,
     noRecentBackup: flag,

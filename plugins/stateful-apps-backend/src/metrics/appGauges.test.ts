@@ -32,6 +32,27 @@ describe('the failure tolerance', () => {
   });
 });
 
+it.each([
+  ['protected', 'live', [0]],
+  ['unprotected', 'live', [1]],
+  ['failing', 'live', [2]],
+  ['unknown', 'live', [-1]],
+  ['no-data', 'live', []],
+  ['protected', 'failed', [-1]],
+])('exports the protection %s under a %s watch', (state, watch, values) => {
+  const view = { ...makeView({}), protection: { state, reason: '' } };
+  const watcher = {
+    freshness: () => [{ resource: 'pods', state: watch, since: NOW }],
+    answeredAt: () => NOW,
+  };
+  const gauge = appGauges({
+    fleet: { clusters: () => new Map([[view.ref.cluster, { watcher }]]) },
+    store: { records: () => [{ view }] },
+    clock: { now: () => Date.parse(NOW) },
+  } as any).find(it => it.name === 'stateful_apps.app.protection');
+  expect(gauge?.read().map(([value]) => value)).toEqual(values);
+});
+
 describe('the volume usage', () => {
   it('is that of the fullest PVC, and has no series without one', () => {
     const records = [[40, 97], [undefined]].map(percents => {

@@ -3,6 +3,7 @@ import {
   AppView,
   HEALTH_STATES,
   HealthState,
+  ProtectionState,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   StatefulSetFacts,
@@ -27,6 +28,15 @@ const STATE_VALUES: Record<HealthState, number> = {
   'needs-person': 2,
 };
 
+/** Ordered like `STATE_VALUES`, so that 0 needs no attention. */
+const PROTECTION_VALUES: Record<ProtectionState, number | undefined> = {
+  'no-data': undefined,
+  unknown: NO_VALUE,
+  protected: 0,
+  unprotected: 1,
+  failing: 2,
+};
+
 export interface AppSources {
   fleet: FleetWatcher;
   store: AppStore;
@@ -37,7 +47,7 @@ export interface AppSources {
   clock: Clock;
 }
 
-/** The gauges about apps. Only the state has a series for every app, because a cluster can have 10,000 StatefulSets. */
+/** The gauges about apps. Only the state and the protection have a series for every app, because a cluster can have 10,000 StatefulSets. */
 export function appGauges(sources: AppSources): Gauge[] {
   const { store, backups, clock } = sources;
   const perApp = (
@@ -56,10 +66,6 @@ export function appGauges(sources: AppSources): Gauge[] {
       };
       return [[measured, attributes]];
     });
-  const perConsulApp = (value: (record: AppRecord) => number | undefined) =>
-    perApp(record =>
-      record.view.kind === 'consul' ? value(record) : undefined,
-    );
   return [
     {
       name: 'stateful_apps.apps',
@@ -81,6 +87,18 @@ export function appGauges(sources: AppSources): Gauge[] {
             owner: [...new Set(sources.owners?.of(record))].sort().join(),
           }),
         );
+      },
+    },
+    {
+      name: 'stateful_apps.app.protection',
+      description:
+        '0 for Protected, 1 for Unprotected, 2 for Failing, -1 for Unknown. No series for an app without data.',
+      read() {
+        const isCurrent = currentApps(sources);
+        return perApp(({ view: { ref, protection } }) => {
+          const value = PROTECTION_VALUES[protection?.state ?? 'unknown'];
+          return value === undefined || isCurrent(ref) ? value : NO_VALUE;
+        });
       },
     },
     {
@@ -114,11 +132,11 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.backup.age_seconds',
       description:
-        'Time since the newest verified backup, except uploads. -1 if none is known.',
+        'Time since the newest verified backup, except uploads, or the newest complete scheduled snapshot set. -1 if none is known.',
       unit: 's',
       read: () =>
-        perConsulApp(({ view, statefulSet }) => {
-          const known = backups.of(view.ref, statefulSet);
+        perApp(record => {
+          const known = backupsOf(record, backups);
           if (!known) return undefined;
           const lastAt = known.status?.lastAt;
           if (lastAt === undefined) return NO_VALUE;
@@ -129,20 +147,17 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.backup.ok',
       description:
-        '1 if backups work, 0 if the latest failed or is overdue. With a schedule, also 0 if none exists or the status is unreadable for 5 minutes. Otherwise -1.',
-      read: () => perConsulApp(record => backupOk(record, sources)),
+        '1 if backups or scheduled snapshots work, 0 if the latest failed or is overdue. With a schedule, also 0 if none exists or the status is unreadable for 5 minutes. Otherwise -1.',
+      read: () => perApp(record => backupOk(record, sources)),
     },
   ];
 }
 
 /**
- * Returns the state of a view as of this scrape. A silent API server leaves its
- * watches open, so a stored view can still be healthy.
+ * Whether an app's view is current as of this scrape. A silent API server leaves
+ * its watches open, so a stored view can still be healthy.
  */
-function currentStates({
-  fleet,
-  clock,
-}: AppSources): (view: AppView) => HealthState {
+function currentApps({ fleet, clock }: AppSources): (ref: AppRef) => boolean {
   const known = new Map<string, boolean>();
   const isCurrent = (cluster: string, namespace?: string) => {
     const key = `${namespace ?? '*'}/${cluster}`;
@@ -150,12 +165,14 @@ function currentStates({
       const watcher = fleet.clusters().get(cluster)?.watcher;
       known.set(key, watchAge(watcher, clock, namespace) === 0);
     }
-    return known.get(key);
+    return known.get(key)!;
   };
-  return ({ ref, verdict }) =>
-    isCurrent(ref.cluster) || isCurrent(ref.cluster, ref.namespace)
-      ? verdict.state
-      : 'unknown';
+  return ref => isCurrent(ref.cluster) || isCurrent(ref.cluster, ref.namespace);
+}
+
+function currentStates(sources: AppSources): (view: AppView) => HealthState {
+  const isCurrent = currentApps(sources);
+  return ({ ref, verdict }) => (isCurrent(ref) ? verdict.state : 'unknown');
 }
 
 function countApps(sources: AppSources): Sample[] {
@@ -173,14 +190,32 @@ function countApps(sources: AppSources): Sample[] {
   );
 }
 
+/** Consul's backups, or another app's snapshot schedule. Storage that the default schedule skips has none. */
+function backupsOf({ view, statefulSet }: AppRecord, backups: BackupStatuses) {
+  if (view.kind === 'consul') return backups.of(view.ref, statefulSet);
+  const {
+    state = 'off',
+    status,
+    unsupported,
+  } = backups.snapshotScheduleOf(view.ref, statefulSet) ?? {};
+  if (state === 'off' || (unsupported && status?.state === 'none'))
+    return undefined;
+  return { status, isScheduled: state === 'active' };
+}
+
 /** `undefined` if backups are disabled for the app. */
 function backupOk(
-  { view, statefulSet }: AppRecord,
+  record: AppRecord,
   { backups, missesBackups, clock }: AppSources,
 ): number | undefined {
-  if (statefulSet.replicas > 0 && missesBackups?.(view.ref, statefulSet))
+  const { view, statefulSet } = record;
+  if (
+    view.kind === 'consul' &&
+    statefulSet.replicas > 0 &&
+    missesBackups?.(view.ref, statefulSet)
+  )
     return 0;
-  const known = backups.of(view.ref, statefulSet);
+  const known = backupsOf(record, backups);
   if (!known) return undefined;
   const state = known.status?.state;
   if (state === 'failed' || state === 'overdue') return 0;

@@ -55,7 +55,7 @@ describe('metrics of a backend on the practice cluster', () => {
       0,
     ]);
     const named = scrape.series
-      .filter(it => it.name !== 'stateful_apps_app_state')
+      .filter(it => !/^stateful_apps_app_(state|protection)$/.test(it.name))
       .flatMap(it => it.labels.k8s_statefulset_name ?? []);
     expect(sets.map(it => it.metadata.name)).toContain('web');
     expect(named).not.toContain('web');

@@ -115,7 +115,8 @@ describe.each(databases.eachSupportedId())('alerts in %p', id => {
         );
         const record = apps.get(ref);
         const known = await states.get(setKeyOf(record));
-        await backups.notify(record, known, backup ?? { state: 'ok' }, timers);
+        const status = backup ?? { state: 'ok' };
+        await backups.notify(record, known, { status }, timers);
       },
     };
   }

@@ -11,6 +11,7 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
+  statefulAppsBackupRehearsePermission,
   statefulAppsBackupRestorePermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
@@ -284,12 +285,11 @@ export class AuthorizedRepairService implements RepairService {
     request: RepairRequest,
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
-    return requires(request, 'restore')
-      ? this.options.authorizer.refusalOf(
-          statefulAppsBackupRestorePermission,
-          ref,
-          credentials,
-        )
+    const permission =
+      (requires(request, 'restore') && statefulAppsBackupRestorePermission) ||
+      (requires(request, 'rehearse') && statefulAppsBackupRehearsePermission);
+    return permission
+      ? this.options.authorizer.refusalOf(permission, ref, credentials)
       : undefined;
   }
 

@@ -55,7 +55,7 @@ it('requires backup.restore to restore a snapshot, but not to take one', async (
   ).resolves.toBeDefined();
 });
 
-it.each(['restore-volumes', 'delete-snapshot'])(
+it.each(['restore-volumes', 'copy-snapshot', 'delete-snapshot'])(
   "keeps %s of an earlier app's snapshot from the present owner",
   async repair => {
     const ofEarlierApp = (_, setUid) => setUid !== undefined;
@@ -78,6 +78,7 @@ it.each(['restore-volumes', 'delete-snapshot'])(
 const FURTHER = {
   restore: ['backup.restore'],
   'restore-volumes': ['backup.restore'],
+  'copy-snapshot': ['backup.rehearse'],
   update: ['app.create', 'app.delete'],
   upgrade: ['app.create', 'app.delete'],
 };
@@ -96,6 +97,7 @@ describe.each(['quorum', 'restore', ...Object.keys(OPERATIONS)])(
       'app.read',
       'repair.execute',
       'backup.restore',
+      'backup.rehearse',
       'app.create',
       'app.delete',
       'snapshot.download',

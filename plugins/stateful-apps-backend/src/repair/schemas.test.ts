@@ -100,6 +100,14 @@ it('accepts an ordinal as text', () => {
   ).toBe(0);
 });
 
+it('tidies a schedule, and refuses one that would never run', () => {
+  const parse = (schedule: string) =>
+    repairRequestSchema.parse({ repair: 'set-schedule', schedule });
+  expect(parse(' 0  3 * * *\n').schedule).toBe('0 3 * * *');
+  expect(() => parse('')).toThrow('is not a schedule');
+  expect(() => parse('0 0 30 2 *')).toThrow('matches no date');
+});
+
 it('suggests a valid name for a snapshot set', () => {
   expect(() =>
     repairRequestSchema.parse({

@@ -6,7 +6,9 @@ import {
   normalizeQuantity,
   OperationParameter,
   OPERATIONS,
+  parseBackupSchedule,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { CronTime } from 'cron';
 import { z } from 'zod';
 
 /** The same limit as for a forecast, which simulates each pod. */
@@ -45,6 +47,20 @@ const image = z
   .superRefine((text, context) => {
     const message = checkImageReference(text);
     if (message) context.addIssue({ code: 'custom', message });
+  });
+
+const schedule = z
+  .string('must be a schedule, such as 6h, 0 3 * * * or off')
+  .transform(text => text.trim().replace(/\s+/g, ' '))
+  .superRefine((text, context) => {
+    const parsed = parseBackupSchedule(text);
+    if (parsed.type === 'invalid') context.addIssue(parsed.error);
+    if (parsed.type !== 'cron') return;
+    try {
+      new CronTime(parsed.expression, 'UTC').sendAt();
+    } catch {
+      context.addIssue(`"${text}" matches no date.`);
+    }
   });
 
 /** Deeper nesting than any setting has would overflow the stack of the code that compares requests. */
@@ -151,6 +167,7 @@ function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
     claim: objectName('PVC'),
     name: setName,
     snapshot: objectName('set or VolumeSnapshot'),
+    schedule,
     image,
     settings,
   };

@@ -70,6 +70,14 @@ paths:
               maxItems: 50,
               items: { type: string, maxLength: 253, format: dns-subdomain },
             }
+        - name: protection
+          in: query
+          allowReserved: true
+          description: Only apps in one of these protection states.
+          schema:
+            type: array
+            maxItems: 50
+            items: { $ref: '#/components/schemas/ProtectionState' }
         - name: singleCopy
           in: query
           allowReserved: true
@@ -122,6 +130,7 @@ paths:
                 usage,
                 backup,
                 changed,
+                protection,
               ]
             default: state
         - name: order
@@ -406,6 +415,9 @@ paths:
               - snapshot-volumes
               - delete-snapshot
               - restore-volumes
+              - copy-snapshot
+              - delete-copy
+              - set-schedule
               - update
               - upgrade
               - renew-certificate
@@ -467,6 +479,11 @@ paths:
           allowReserved: true
           description: For add-storage. The default is the cluster's default StorageClass.
           schema: { type: string, maxLength: 253 }
+        - name: schedule
+          in: query
+          allowReserved: true
+          description: For set-schedule, an interval such as 6h, a cron expression in UTC, or off.
+          schema: { type: string, maxLength: 200 }
         - name: image
           in: query
           allowReserved: true
@@ -485,7 +502,7 @@ paths:
         - name: snapshot
           in: query
           allowReserved: true
-          description: For restore-volumes and delete-snapshot, the name of a set or a VolumeSnapshot.
+          description: For restore-volumes, copy-snapshot and delete-snapshot, the name of a set or a VolumeSnapshot.
           schema: { type: string, maxLength: 253 }
         - name: claim
           in: query
@@ -1861,6 +1878,7 @@ components:
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/MemberView' }
+        protection: { $ref: '#/components/schemas/Protection' }
         hasSingleCopy:
           description: Some data has one copy, or none that outlives its pod, and no snapshot or backup from the last 30 days.
           type: boolean
@@ -2247,6 +2265,13 @@ components:
             repair: { enum: [rescue-claim, delete-claim] }
             claim: { type: string, maxLength: 253 }
         - type: object
+          description: Sets the schedule of a Consul's backups, or of another app's snapshots.
+          additionalProperties: false
+          required: [repair, schedule]
+          properties:
+            repair: { const: set-schedule }
+            schedule: { type: string, maxLength: 200 }
+        - type: object
           description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
           additionalProperties: false
           required: [repair]
@@ -2261,6 +2286,20 @@ components:
           properties:
             repair: { const: delete-snapshot }
             snapshot: { type: string, maxLength: 253 }
+        - type: object
+          description: Mounts one replica's data from a set or a VolumeSnapshot in a separate pod, for 24 hours. The default replica is the first in the set.
+          additionalProperties: false
+          required: [repair, snapshot]
+          properties:
+            repair: { const: copy-snapshot }
+            snapshot: { type: string, maxLength: 253 }
+            ordinal: { $ref: '#/components/schemas/Count' }
+        - type: object
+          description: Deletes the pod that copy-snapshot created, and its PVCs.
+          additionalProperties: false
+          required: [repair]
+          properties:
+            repair: { const: delete-copy }
         - type: object
           description: Restores a set or a VolumeSnapshot in place, and keeps the replaced volumes.
           additionalProperties: false

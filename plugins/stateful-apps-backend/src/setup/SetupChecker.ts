@@ -17,6 +17,8 @@ import { AppOwners } from '../auth/owners';
 import { BackupStorage } from '../backups/repository/createBackupStorage';
 import { storeError } from '../backups/repository/BackupFiles';
 import { BackupSettings } from '../backups/settings';
+import { SnapshotSettings } from '../backups/volumes/settings';
+import { readSnapshotSettings } from '../backups/volumes/settings';
 import { CreateSettings } from '../create/settings';
 import { mapLimited } from '../lib/async';
 import { isoTime } from '../lib/clock';
@@ -44,6 +46,7 @@ interface Options extends ClusterCheckOptions {
   createSettings: CreateSettings;
   repairSettings: RepairSettings;
   backupSettings: BackupSettings;
+  snapshotSettings?: SnapshotSettings;
   /** Absent if backups are disabled. */
   storage?: Storage;
   owners?: Pick<AppOwners, 'listUnowned' | 'listMissing'>;
@@ -99,11 +102,21 @@ export class SetupChecker {
         create: feature('create', createSettings.off),
         repair: feature('repair', repairSettings.off),
         backup: feature('backups', backupSettings.disabled),
+        snapshots: feature('snapshots', this.#whyNoSnapshots()),
       },
       ...clusters,
       database,
       store,
     };
+  }
+
+  #whyNoSnapshots(): string | undefined {
+    const { config, repairSettings } = this.#options;
+    try {
+      return readSnapshotSettings(config, repairSettings).disabled;
+    } catch (error) {
+      return (error as Error).message;
+    }
   }
 
   async #checkClusters(
@@ -159,6 +172,7 @@ export class SetupChecker {
         backup: backupSettings.clusters.get(name),
       },
       createNamespaces: create?.createNamespaces === true,
+      schedulesSnapshots: !this.#whyNoSnapshots(),
     };
     const facts = await checkCluster(this.#options, cluster, scope, budget);
     return facts.type === 'checked'

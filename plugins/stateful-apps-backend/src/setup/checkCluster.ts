@@ -47,7 +47,11 @@ export async function checkCluster(
   }: GatewayCluster,
   configured: Pick<
     SetupScope,
-    'watched' | 'fallback' | 'writes' | 'createNamespaces'
+    | 'watched'
+    | 'fallback'
+    | 'writes'
+    | 'createNamespaces'
+    | 'schedulesSnapshots'
   >,
   budget: TimeBudget,
 ): Promise<SetupClusterFacts> {

@@ -15,6 +15,7 @@ import { testKey } from '../backups/repository/__testUtils__/keys';
 import { readRetention } from '../backups/repository/createBackupStorage';
 import { readBackupSettings } from '../backups/settings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
+import { readSnapshotRetention } from '../backups/volumes/settings';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
 import { readRepairSettings } from '../repair/settings';
@@ -56,6 +57,7 @@ const strict = () => ({
     store: { directory },
     retention: { last: 500, safetyDays: 500 },
   },
+  snapshots: { enabled: true, retention: { last: 500 } },
   history: { retention: '500d' },
 });
 
@@ -125,6 +127,9 @@ async function widened(data) {
       readBackupStore(config).store.location.endsWith('stateful-apps-backups'),
     backups:
       !backups.disabled && Math.min(retention.last, retention.safetyDays) < 500,
+    snapshots:
+      config.getOptional('statefulApps.snapshots.enabled') === true &&
+      readSnapshotRetention(config).last < 500,
     history: readDuration(config, 'history.retention').ms < 499 * 86_400_000,
   };
   return Object.keys(found).filter(key => found[key]);

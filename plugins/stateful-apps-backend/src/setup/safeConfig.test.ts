@@ -25,14 +25,21 @@ it.each([
   ['allowedImages: [a]', 'create'],
   ['recoveryChecks: false', 'repair'],
   ['backups: { last: 500 }', 'backup-retention'],
+  ['snapshots: { daily: 30 }', 'snapshot-retention'],
+  ['snapshots: { retention: { dialy: 30 } }', 'snapshot-retention'],
+  ['snapshots: { retention: { last: 0 } }', 'snapshot-retention'],
+  ['snapshots: { enabled: sometimes }', 'snapshots'],
   ['backups: { directory: a }', 'backup'],
   ['repair: { store: { directory: a } }', 'backup'],
   ['rehearsal: { retention: { last: 500 } }', 'backup-retention'],
   ['watch: { clusters: [{ name: a }], namespaces: b }', 'plugin'],
   ['statefulApps: {}', 'plugin'],
   // Several settings could be meant.
-  ['retention: 90d', 'backup-retention history-retention'],
-  ['retention: { last: 9 }, history: { retention: 9d }', 'backup-retention'],
+  ['retention: 90d', 'backup-retention snapshot-retention history-retention'],
+  [
+    'retention: { last: 9 }, history: { retention: 9d }',
+    'backup-retention snapshot-retention',
+  ],
   ['enabled: true, create: { enabled: false }', ''],
   ['namespaces: b, watch: { clusters: [{ name: a }] }', 'ownership'],
   // These are no misplaced limits.

@@ -18,6 +18,7 @@ import {
 } from '../backups/repository/createBackupStorage';
 import { Keyring } from '../backups/repository/Keyring';
 import { readBackupSettings } from '../backups/settings';
+import { readSnapshotRetention } from '../backups/volumes/settings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
@@ -145,6 +146,27 @@ const SECTIONS: readonly Section[] = [
         ...(backups as JsonObject),
         retention: { last: Number.MAX_SAFE_INTEGER, safetyDays: CENTURY_DAYS },
       },
+    }),
+  },
+  {
+    feature: 'snapshot-retention',
+    read(config) {
+      requireContent(config, 'snapshots.retention');
+      readSnapshotRetention(config);
+    },
+    limits: /^snapshots\.retention/,
+    closed: ({ snapshots }) => ({
+      snapshots: {
+        ...(snapshots as JsonObject),
+        retention: { last: Number.MAX_SAFE_INTEGER },
+      },
+    }),
+  },
+  {
+    feature: 'snapshots',
+    read: config => config.getOptionalBoolean('statefulApps.snapshots.enabled'),
+    closed: ({ snapshots }) => ({
+      snapshots: { ...(snapshots as JsonObject), enabled: false },
     }),
   },
   {

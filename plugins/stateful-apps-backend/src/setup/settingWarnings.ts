@@ -10,6 +10,7 @@ import {
   scheduleWarnings,
   whyDisabled,
 } from '../backups/settings';
+import { SnapshotSettings, whyNoSnapshots } from '../backups/volumes/settings';
 import { durationWarnings } from '../lib/durationSettings';
 import { AppStore } from '../state/AppStore';
 
@@ -19,14 +20,20 @@ const MAX_APPS = 5;
 export function settingWarnings(options: {
   config: Config;
   backupSettings: BackupSettings;
+  snapshotSettings?: SnapshotSettings;
   store: Pick<AppStore, 'records'>;
 }): string[] {
-  const { config, backupSettings, store } = options;
+  const { config, backupSettings, snapshotSettings, store } = options;
   const ofApps = [...store.records()].flatMap(({ view, statefulSet }) => {
-    if (whyDisabled(backupSettings, view.ref, statefulSet)) return [];
-    const schedule = scheduleOf(backupSettings, statefulSet);
-    const warning =
-      schedule?.source === 'annotation' && describeAmbiguity(schedule);
+    const isConsul = statefulSet.app.kind === 'consul';
+    const isOff = isConsul
+      ? whyDisabled(backupSettings, view.ref, statefulSet)
+      : !snapshotSettings || whyNoSnapshots(snapshotSettings, view.ref);
+    if (isOff) return [];
+    const warning = describeAmbiguity(
+      scheduleOf({}, statefulSet),
+      isConsul ? 'backups' : 'snapshots',
+    );
     return warning ? `${formatAppName(view.ref)}: ${warning}` : [];
   });
   const others = ofApps.length - MAX_APPS;
@@ -34,6 +41,7 @@ export function settingWarnings(options: {
     ...overriddenSettings(config),
     ...durationWarnings(config),
     ...scheduleWarnings(backupSettings),
+    ...scheduleWarnings(snapshotSettings ?? {}, 'snapshots'),
     ...ofApps.slice(0, MAX_APPS),
     ...(others > 0
       ? [`Other apps with an ambiguous schedule: ${others}.`]

@@ -176,6 +176,7 @@ describe('the setup check, from the route to the API server', () => {
     it('passes what is set up correctly, and leaves no file', async () => {
       const checks = [result.backend, result.good].flatMap(Object.values);
       expect(checks.filter(it => it.status !== 'passed')).toMatchObject([
+        { id: 'snapshots', status: 'skipped' },
         {
           id: 'access',
           status: 'warning',

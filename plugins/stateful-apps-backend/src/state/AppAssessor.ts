@@ -5,6 +5,7 @@ import {
   completedSet,
   ObjectMetadata,
   overviewOf,
+  toolEvidenceLeftMs,
   PodFacts,
   StatefulSetFacts,
   emptiedByRestore,
@@ -92,6 +93,10 @@ export class AppAssessor {
   ): AppInputs {
     const { watcher, clock, prober, usage, defaultMetadata } = this.sources;
     const backups = this.sources.backups?.of(ref, set);
+    const snapshotSchedule = this.sources.backups?.snapshotScheduleOf?.(
+      ref,
+      set,
+    );
     const activity = this.sources.runs?.of(ref) ?? {};
     const rebuild = verifiedRebuild(activity);
     const emptied = emptiedByRestore(activity);
@@ -124,6 +129,7 @@ export class AppAssessor {
         ...(rebuild && { rebuild }),
         ...(emptied && { emptied }),
         ...(backups && { backups }),
+        ...(snapshotSchedule && { snapshotSchedule }),
       },
       previous: this.sources.publisher.previous(ref),
       defaultMetadata,
@@ -172,6 +178,7 @@ export class AppAssessor {
       app.scheduleWithOthers(
         this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : LAGGING_MS,
       );
+    app.scheduleWithOthers(toolEvidenceLeftMs(context));
     this.sources.causes?.observe(inputs, view);
     return {
       inputs,

@@ -67,6 +67,7 @@ export interface AppSources {
     | 'replacedClaims'
     | 'recovery'
     | 'backups'
+    | 'snapshotSchedule'
   >;
   defaultMetadata?: AppInputs['defaultMetadata'];
   previous?: AppView;

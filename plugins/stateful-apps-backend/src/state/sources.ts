@@ -12,6 +12,10 @@ import { ClusterStore } from '../watch/types';
 /** Gives assessments the state of an app's backups without waiting for the database. */
 export interface BackupLookup {
   of(ref: AppRef, set: StatefulSetFacts): AppInputs['backups'];
+  snapshotScheduleOf?(
+    ref: AppRef,
+    set: StatefulSetFacts,
+  ): AppInputs['snapshotSchedule'];
   /** Reports each app whose state changed. Returns a function that unsubscribes. */
   subscribe(listener: (ref: AppRef) => void): () => void;
 }

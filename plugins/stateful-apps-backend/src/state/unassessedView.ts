@@ -38,6 +38,7 @@ export function unassessedView(
       serviceHeadless: 'unknown',
       budgets: [],
     },
+    protection: { state: 'unknown', reason: 'The assessment failed.' },
     identities: [],
     otherMembers: [],
     leftoverClaims: [],

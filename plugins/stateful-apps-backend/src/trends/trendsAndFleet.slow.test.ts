@@ -95,6 +95,21 @@ describe('GET /apps', () => {
     }
   });
 
+  it('filters by the protection that each row has', async () => {
+    const { items } = (await list('sort=name')).body;
+    const states = items.map(it => it.protection.state);
+    expect(new Set(states).size).toBeGreaterThan(1);
+    for (const state of new Set(states)) {
+      const { body } = await list(
+        `sort=name&protection=${state}&protection=failing`,
+      );
+      expect(names(body.items)).toEqual(
+        names(items.filter(it => it.protection.state === state)),
+      );
+    }
+    expect((await list('protection=safe')).status).toBe(400);
+  });
+
   it.each(['dataAtRisk', 'noRecentBackup'])('filters by %s', async filter => {
     const { body } = await list(`${filter}=true`);
     expect(names(body.items)).toEqual(['consul']);

@@ -2,6 +2,7 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   grantFix,
   namedClaims,
+  NO_SNAPSHOT_CRDS,
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -41,10 +42,13 @@ export class SnapshotWatches {
     const state = this.#stateOf('volumesnapshots', namespace);
     if (!state || state.state === 'loading') return undefined;
     const unreadable = this.#whyUnreadable(state, namespace);
-    if (unreadable) return { items: [], unreadable };
+    const copyClaims = store.copyClaimsOf(set);
+    const copy = copyClaims.length > 0 && { copyClaims };
+    if (unreadable) return { items: [], unreadable, ...copy };
     const hasClasses = this.#stateOf('volumesnapshotclasses')?.state === 'live';
     return {
       items: store.snapshotsOf(set),
+      ...copy,
       ...(hasClasses && { classes: [...store.all('volumesnapshotclasses')] }),
     };
   }
@@ -68,7 +72,7 @@ export class SnapshotWatches {
     { state, message, isAbsent }: ReflectorState,
     namespace: string,
   ): string | undefined {
-    if (isAbsent) return 'The cluster has no VolumeSnapshot CRDs.';
+    if (isAbsent) return NO_SNAPSHOT_CRDS;
     if (state === 'live' || state === 'partial') return undefined;
     if (state !== 'forbidden') return `VolumeSnapshots are unknown: ${message}`;
     const fix = grantFix('read-snapshots', {

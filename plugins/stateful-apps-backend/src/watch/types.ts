@@ -72,6 +72,8 @@ export interface ClusterStore {
   claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[];
   /** PVCs with the StatefulSet's name and labels, from a template that no StatefulSet has now. */
   formerClaimsOf(set: StatefulSetFacts): ClaimFacts[];
+  /** The PVCs of the pod that `copy-snapshot` created. */
+  copyClaimsOf(set: StatefulSetFacts): ClaimFacts[];
   /**
    * The PersistentVolumes of such PVCs, including those retained after a PVC
    * was deleted.

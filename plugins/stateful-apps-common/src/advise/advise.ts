@@ -10,6 +10,7 @@ import {
 } from '../assess/consul/outsideServers';
 import { AssessContext } from '../assess/context';
 import { createContext } from '../assess/createContext';
+import { protectionOf } from '../assess/protection/protectionOf';
 import { adviseRecreation } from '../assess/source/adviseRecreation';
 import { findSource } from '../assess/source/findSource';
 import {
@@ -50,10 +51,10 @@ import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
 import { disruptionBudgetBlocks } from './checks/disruptionBudgetBlocks';
 import { fewCopies } from './checks/fewCopies';
 import { managedBySource } from './checks/managedBySource';
+import { noBackup } from './checks/noBackup';
 import { noPersistence } from './checks/noPersistence';
 import { recoveryBlocked } from './checks/recoveryBlocked';
 import { serviceNotHeadless } from './checks/serviceNotHeadless';
-import { singleCopy } from './checks/singleCopy';
 import { volumeLost } from './checks/volumeLost';
 import { volumeSizeDrift } from './checks/volumeSizeDrift';
 import { noIndexPage, samePage } from './checks/web';
@@ -68,7 +69,6 @@ import {
 } from './consul/clusterStart';
 import { joinsOtherNamespace } from './consul/joinsOtherNamespace';
 import { doesNotLeave, leaveCannotWork, leaveCutShort } from './consul/leave';
-import { noBackup } from './consul/noBackup';
 import { readyBeforeVoting } from './consul/readyBeforeVoting';
 import { rollingRestartCommands } from './consul/rollingRestart';
 import {
@@ -143,7 +143,6 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   minQuorumZero,
   agentTokenLost,
   noBackup,
-  singleCopy,
   fewCopies,
   volumeSizeDrift,
   serviceNotHeadless,
@@ -171,6 +170,9 @@ function runChecks(subject: AdviceCase): {
   const findings: Array<AdviceFinding & { reason: AdviceReason }> = [];
   const notChecked: Advice['notChecked'] = [];
   const dismissed = dismissedCodes(subject);
+  // Stored annotations have this code, which `NoBackup` had for apps other than Consul.
+  if (dismissed.includes('SingleCopy') && subject.kind !== 'consul')
+    dismissed.push('NoBackup');
   for (const { reason, check } of ADVICE_CHECKS) {
     const result = check(subject);
     if (!result) continue;
@@ -200,6 +202,7 @@ export function overviewOf(
 ): { advice: AdviceCounts } & Pick<
   AppView,
   | 'adviceReasons'
+  | 'protection'
   | 'hasSingleCopy'
   | 'hasUnknownCopies'
   | 'hasBackupTool'
@@ -218,17 +221,20 @@ export function overviewOf(
   const isAccepted =
     dismissedCodes(subject).includes('SingleCopy') &&
     !open.some(it => it.reason === 'NoPersistence');
-  const single = isAccepted ? undefined : singleCopies(context);
+  const tool = context.set.annotations[ANNOTATION_SNAPSHOTS];
+  const single =
+    isAccepted || tool || subject.consul?.snapshotAgent
+      ? undefined
+      : singleCopies(context);
   const copies = lastingCopies(context);
   const kept = context.slots.length === 0 ? slotsWithData(context) : [];
   return {
     advice,
+    protection: protectionOf(context),
     ...(open.length > 0 && { adviceReasons: open.map(it => it.reason) }),
     ...(single?.isCertain && { hasSingleCopy: true }),
     ...(single?.isCertain === false && { hasUnknownCopies: true }),
-    ...(context.set.annotations[ANNOTATION_SNAPSHOTS] && {
-      hasBackupTool: true,
-    }),
+    ...(tool && { hasBackupTool: true }),
     ...(isOpaque(context.set) && { description: describeApp(context) }),
     ...(copies > 1 && { copies }),
     ...(kept.length > 0 && {
@@ -240,11 +246,6 @@ export function overviewOf(
     }),
     ...(inputs.controllerRevisions.length === 1 && { hasOneRevision: true }),
   };
-}
-
-/** Whether any of the app's data has no known second copy. @internal */
-export function hasSingleCopy(inputs: AppInputs): boolean {
-  return overviewOf(inputs).hasSingleCopy === true;
 }
 
 /** Where HashiCorp's Helm chart takes each change. */

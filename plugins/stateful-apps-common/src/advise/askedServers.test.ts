@@ -36,7 +36,10 @@ describe('servers that report their configuration', () => {
     ],
   ])('leave no check of %s skipped: %j', (manifest, config, expected) => {
     const { items, notChecked } = advise(askedInputs(manifest, config));
-    expect(notChecked).toEqual([]);
+    // No server can report whether the chart's snapshot agent works.
+    expect(notChecked.map(it => it.reason)).toEqual(
+      manifest === 'consul-k8s' ? ['NoBackup'] : [],
+    );
     expect(items.map(({ reason }) => reason).sort()).toEqual(
       [...expected, 'ReadyBeforeVoting'].sort(),
     );

@@ -10,6 +10,8 @@ describe('the documentation of advice', () => {
   it('has a heading and a description for every reason, in check order', () => {
     const entries = readFileSync(PAGE, 'utf8').matchAll(/^### (.*)\n\n[^#]/gm);
     expect([...entries].map(([, code]) => code)).toEqual(ADVICE_REASONS);
-    expect(ADVICE_CHECKS.map(({ reason }) => reason)).toEqual(ADVICE_REASONS);
+    expect(ADVICE_CHECKS.map(({ reason }) => reason)).toEqual(
+      ADVICE_REASONS.filter(it => it !== 'SingleCopy'),
+    );
   });
 });

@@ -237,12 +237,7 @@ const FOUND: Array<[AdviceReason, string, Change, RegExp]> = [
     args('-hcl=autopilot { min_quorum = 0 }'),
     /min_quorum 0\./,
   ],
-  [
-    'NoBackup',
-    'no container that takes snapshots',
-    () => {},
-    /External tools are not detected/,
-  ],
+  ['NoBackup', 'no backups', () => {}, /Backups are not enabled/],
   ['ServiceNotHeadless', 'an address', () => {}, /consul is not headless/],
   [
     'ServiceNotHeadless',

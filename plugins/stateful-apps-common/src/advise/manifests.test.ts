@@ -77,7 +77,8 @@ const EXPECTED: Record<string, AdviceReason[]> = {
 /** The checks that are skipped for each manifest. */
 const NOT_CHECKED: Record<string, AdviceReason[]> = {
   kelseyhightower: ['LeaveCannotWork', 'MinQuorumZero'],
-  'consul-k8s': ['DoesNotLeave', 'MinQuorumZero'],
+  'consul-k8s': ['DoesNotLeave', 'MinQuorumZero', 'NoBackup'],
+  nginx: ['NoBackup'],
   'stable-consul': [
     'BootstrapExpectUnlikeReplicas',
     'LeaveCannotWork',

@@ -66,7 +66,7 @@ const RECORDED: Record<
   ],
   NoBackup: [
     'consul-quorum-lost',
-    'No backup tool was found: no container in the pods takes snapshots. External tools are not detected.',
+    'The data is not protected. Backups are not enabled for this app. Ask an administrator to set up statefulApps.backups.',
   ],
   ServiceNotHeadless: [
     'consul-quorum-lost',

@@ -24,6 +24,9 @@ export interface RetentionPolicy {
   safetyDays: number;
 }
 
+/** The rules that backups and scheduled snapshots share. */
+export type RetentionTiers = Omit<RetentionPolicy, 'safetyDays'>;
+
 /**
  * The backups that the policy does not keep, newest first.
  *
@@ -57,7 +60,7 @@ export function expiredBackups(
     const keptByPolicy =
       series[0].trigger === 'safety'
         ? keepSafety(series, newestFirst, now - policy.safetyDays * DAY_MS)
-        : keepTiers(series, policy);
+        : keepTiers(series, policy, timeOf);
     for (const backup of keptByPolicy) kept.add(backup);
     // The last state before a loss stays, because the restore may have used another backup.
     for (const lostAt of losses) {
@@ -93,12 +96,14 @@ function keepBeforeUpgrades(newestFirst: BackupManifest[]): BackupManifest[] {
     .map(([newest]) => newest);
 }
 
-function keepTiers(
-  series: BackupManifest[],
-  policy: RetentionPolicy,
-): BackupManifest[] {
-  const newestPer = (period: (backup: BackupManifest) => number) =>
-    groupBy(series, period).map(([newest]) => newest);
+/** The items of a series, newest first, that a rule of the policy keeps. */
+export function keepTiers<T>(
+  series: T[],
+  policy: RetentionTiers,
+  takenAt: (item: T) => number,
+): T[] {
+  const newestPer = (period: (time: number) => number) =>
+    groupBy(series, it => period(takenAt(it))).map(([newest]) => newest);
   return [
     ...series.slice(0, Math.max(1, policy.last)),
     ...newestPer(dayOf).slice(0, policy.daily),
@@ -155,11 +160,11 @@ function timeOf(backup: BackupManifest): number {
   return Date.parse(backup.uploadedAt ?? backup.createdAt);
 }
 
-function dayOf(backup: BackupManifest): number {
-  return Math.floor(timeOf(backup) / DAY_MS);
+function dayOf(time: number): number {
+  return Math.floor(time / DAY_MS);
 }
 
-function weekOf(backup: BackupManifest): number {
+function weekOf(time: number): number {
   // The epoch was a Thursday.
-  return Math.floor((dayOf(backup) + 3) / 7);
+  return Math.floor((dayOf(time) + 3) / 7);
 }

@@ -3,6 +3,7 @@ import {
   decodeIdentityStates,
   HEALTH_STATES,
   parseAppId,
+  PROTECTION_STATES,
   Survival,
 } from '../model';
 
@@ -19,13 +20,14 @@ export const APP_SORT_KEYS = [
   'usage',
   'backup',
   'changed',
+  'protection',
 ] as const;
 
 /** A column that the fleet can be sorted by. @public */
 export type AppSortKey = (typeof APP_SORT_KEYS)[number];
 
 /** One hour more than a day, so that a daily backup stays recent until the next one has finished. */
-const RECENT_BACKUP_MS = 25 * 3_600_000;
+export const RECENT_BACKUP_MS = 25 * 3_600_000;
 
 const LEAST_DURABLE_FIRST: readonly Survival[] = [
   'dies-with-container',
@@ -71,8 +73,8 @@ function stateRank({ state, isFilling, identities }: AppSummary): number {
 /**
  * The value that a column sorts by. Ascending order puts first what needs
  * attention: the worst state, the lowest or unknown failure tolerance, the least
- * durable storage, the fullest volume, a missing or the oldest backup, and the
- * latest change.
+ * durable storage, the fullest volume, a missing or the oldest backup, the
+ * latest change, and failing protection.
  */
 export function appSortValue(
   row: AppSummary,
@@ -93,6 +95,8 @@ export function appSortValue(
       return -(row.usedPercent ?? -1);
     case 'backup':
       return row.backup?.lastAt ? Date.parse(row.backup.lastAt) : 0;
+    case 'protection':
+      return PROTECTION_STATES.indexOf(row.protection?.state ?? 'unknown');
     case 'changed':
       return row.changedAt ? -Date.parse(row.changedAt) : 0;
     default:

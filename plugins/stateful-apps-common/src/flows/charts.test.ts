@@ -269,13 +269,14 @@ describe('a recommendation', () => {
   it('can be dismissed, which changes no status or precheck', () => {
     const metadata = annotated(
       'dismissed-recommendations',
-      'nopersistence,\nNoSuchCode',
+      'nopersistence,\nNoSuchCode,no-backup',
     );
     metadata.annotations['meta.helm.sh/release-name'] = 'db';
     const inputs = chartApp({ ...ON_EMPTY_DIR, metadata });
     expect(advise(inputs)).toMatchObject({
       items: [
         { reason: 'NoPersistence', isDismissed: true },
+        { reason: 'NoBackup', isDismissed: true },
         { reason: 'ManagedBySource' },
       ],
       annotationError: expect.stringContaining('NoSuchCode'),

@@ -306,12 +306,12 @@ describe('statefulApps.images', () => {
 });
 
 it.each([
-  [0.5, false, 'neither', undefined],
-  [2, true, 'neither', undefined],
-  [400, true, 'at risk', '400 days old'],
+  [0.5, false, 'neither'],
+  [2, true, 'neither'],
+  [400, true, 'at risk'],
 ])(
   'counts a snapshot that is %f days old by its age',
-  (days, isOverdue, list, age) => {
+  (days, isOverdue, list) => {
     const app = withSnapshots(chartApp());
     const now = Date.parse(app.snapshots.items[0].takenAt) + days * 86_400_000;
     app.now = new Date(now).toISOString();
@@ -320,10 +320,5 @@ it.each([
       hasNoRecentBackup(summarizeApp(assessApp(app, 1)), now),
       listOf(app),
     ]).toEqual([isOverdue, list]);
-    expect(
-      advise(app)
-        .items.find(it => it.reason === 'SingleCopy')
-        ?.sentence.match(/\d+ days old/)[0],
-    ).toBe(age);
   },
 );

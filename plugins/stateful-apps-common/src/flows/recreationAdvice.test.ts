@@ -101,9 +101,7 @@ it("keeps an operator's other patches", () => {
 it("asks an operator's resource for no backup", () => {
   const inputs = underSource('operator', expanded());
   inputs.snapshots.items = [];
-  expect(item('SingleCopy')(inputs).where).toMatch(/^A new object/);
-  inputs.snapshots.unreadable = 'Forbidden.';
-  expect(item('SingleCopy')(inputs).where).toBe('In your backup tool.');
+  expect(item('NoBackup')(inputs).where).toMatch(/^On the StatefulSet/);
 });
 
 it('promises no command for an ordered start under an operator', () => {

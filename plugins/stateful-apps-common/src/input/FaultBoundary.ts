@@ -12,6 +12,8 @@ export const FAULT_EFFECTS = {
   repair: 'Repairs are disabled',
   backup: 'Backups are disabled',
   'backup-retention': 'No backup expires',
+  snapshots: 'Scheduled snapshots are disabled',
+  'snapshot-retention': 'No scheduled snapshot expires',
   'history-retention': 'No history expires',
   notifications: 'Notifications are disabled',
   catalog: 'Components and templates in the catalog are not updated',

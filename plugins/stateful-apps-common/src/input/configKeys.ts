@@ -78,6 +78,11 @@ export const CONFIG_KEYS: ConfigKeys = {
       credentials: keys('accessKeyId', 'secretAccessKey'),
     },
   },
+  snapshots: {
+    copyImage: true,
+    ...keys('enabled', 'schedule'),
+    retention: keys('last', 'daily', 'weekly'),
+  },
   notifications: keys('enabled', 'delay'),
   ownership: keys(
     'gracePeriod',

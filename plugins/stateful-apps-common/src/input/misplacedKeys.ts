@@ -80,11 +80,13 @@ export function findMisplacedKeys(config: unknown): MisplacedKey[] {
       const isRelated =
         all[0]?.path[1] === path[1] || isUnmistakable(key, child);
       const isGuess = inBranch.length !== 1 && !(all.length === 1 && isRelated);
-      const isCertain = !isGuess && all.length === 1 && !takesAnyKey;
+      // Backups and snapshots have the same retention rules.
+      const isRare =
+        all.length === 1 || all.every(it => it.path.at(-2) === 'retention');
+      const isCertain = !isGuess && isRare && !takesAnyKey;
       for (const meant of inBranch.length > 0 ? inBranch : all) {
         // A common key, such as `namespaces`, is not missing from a list that nobody wrote.
-        const parents =
-          all.length === 1 || meant.path.length <= 3 ? Infinity : 0;
+        const parents = isRare || meant.path.length <= 3 ? Infinity : 0;
         if (!isCertain && !lacks(config, meant.path, parents)) continue;
         const [written, setting] = [path.join('.'), meant.path.join('.')];
         const message = `The config key ${written} is misplaced. Did you mean ${setting}? Correct its indentation, or remove it.`;

@@ -2,14 +2,14 @@ import { DeletedAppView } from './leftovers';
 import { BackupStatus } from './backup';
 import { AppKindName } from './detected';
 import { AppVerdict, HealthState } from './health';
+import { Protection } from './protection';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 import { Survival } from './volumeView';
 
 /**
  * One row of the fleet page and of the overview card. The enclosing list or
- * message reports how current it is. As JSON, a healthy app with three servers
- * takes about 170 bytes, and 45 more with an entity.
+ * message reports how current it is.
  *
  * @public
  */
@@ -54,6 +54,8 @@ export interface AppSummary {
    * observed.
    */
   changedAt?: string;
+  /** As in {@link AppView}. */
+  protection?: Protection;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
   /** When the app's newest usable VolumeSnapshot was taken. @remarks `type: string` */

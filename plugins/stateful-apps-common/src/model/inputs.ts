@@ -25,7 +25,7 @@ import { RepairRun } from './repairRun';
 import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
 import { EndpointSliceFacts, ServiceFacts } from './services';
-import { SnapshotInputs } from './snapshots';
+import { SnapshotInputs, SnapshotScheduleInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
 import { AutoscalerFacts } from './workload';
 
@@ -333,6 +333,8 @@ export interface AppInputs {
     /** When the oldest backup of this StatefulSet was taken. */
     oldestAt?: string;
   };
+  /** Absent for Consul, whose schedule takes backups. */
+  snapshotSchedule?: SnapshotScheduleInputs;
   /** `statefulApps.defaultLabels` and `defaultAnnotations`. */
   defaultMetadata?: ObjectMetadata;
   entityRefs: string[];

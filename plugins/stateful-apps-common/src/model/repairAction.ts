@@ -95,6 +95,7 @@ export interface UpdateStrategy {
  *   are known to be dead, and reconnects its client agents.
  * - `verify-restore`: compares the cluster with the backup.
  * - `accept-loss`: clears the status of a data loss that the restore has fixed.
+ * - `set-schedule`: sets the StatefulSet's backup schedule annotation.
  * - `expand-claims`: raises the storage request of these PVCs.
  * - `grow-claims`: waits for PVCs that the StatefulSet creates from its template,
  *   and expands them. It is `unfinished` if they do not grow.
@@ -109,6 +110,8 @@ export interface UpdateStrategy {
  *   is bound to it.
  * - `reschedule-pod`: deletes the pod if it is Pending on a node that cannot mount
  *   one of these PersistentVolumes.
+ * - `create-copy`: creates a pod whose ephemeral volumes are filled from
+ *   snapshots, and deletes it again if it gets no PVCs. `delete-copy` deletes it.
  * - `check-image`: pulls the image in a temporary pod. With `withConfig`, it
  *   also starts Consul there with the servers' configuration.
  * - `prove-image`: starts a scratch pod on the image, checks the step from these
@@ -177,6 +180,7 @@ export type RepairAction =
       backup: string;
     }
   | { type: 'accept-loss'; setUid: string }
+  | { type: 'set-schedule'; setUid: string; schedule: string }
   | {
       type: 'expand-claims';
       claims: Array<{ claim: string; claimUid: string }>;
@@ -246,6 +250,13 @@ export type RepairAction =
       manifests: Array<{ metadata: { name: string } }>;
       sync: Array<PodPin & { container: string; dataPath: string }>;
     }
+  | {
+      type: 'create-copy';
+      manifest: { metadata: { name: string } };
+      /** The PVCs that Kubernetes creates for the pod. */
+      claims: string[];
+    }
+  | { type: 'delete-copy'; pod: string; podUid: string }
   | {
       type: 'delete-snapshots';
       snapshots: Array<{ name: string; uid: string }>;

@@ -20,6 +20,9 @@
  * - `delete-snapshot`: deletes a set or VolumeSnapshot that this plugin took.
  * - `restore-volumes`: restores a set or VolumeSnapshot in place, and keeps the
  *   replaced volumes.
+ * - `set-schedule`: sets the annotation `stateful-apps.io/backup-schedule`.
+ * - `copy-snapshot`: mounts one replica's data from a set or VolumeSnapshot in a
+ *   separate pod, for 24 hours. `delete-copy` deletes that pod earlier.
  * - `update`: changes settings of an app that this plugin created. `settings` is a
  *   JSON merge patch of the create action's input.
  * - `upgrade`: moves Consul to another image, one server at a time.
@@ -50,6 +53,9 @@ export type RepairRequest =
   | { repair: 'snapshot-volumes'; ordinal?: number; name?: string }
   | { repair: 'delete-snapshot'; snapshot: string }
   | { repair: 'restore-volumes'; snapshot: string; ordinal?: number }
+  | { repair: 'set-schedule'; schedule: string }
+  | { repair: 'copy-snapshot'; snapshot: string; ordinal?: number }
+  | { repair: 'delete-copy' }
   | { repair: 'update'; settings: Record<string, unknown> }
   | { repair: 'upgrade'; image: string }
   | { repair: 'renew-certificate' }
@@ -118,7 +124,12 @@ export const OPERATION_PARAMETERS = {
   snapshot: {
     type: 'text',
     description:
-      'For restore-volumes and delete-snapshot: the name of a set or a VolumeSnapshot',
+      'For restore-volumes, copy-snapshot and delete-snapshot: the name of a set or a VolumeSnapshot',
+  },
+  schedule: {
+    type: 'text',
+    description:
+      'For set-schedule: an interval such as 6h, a cron expression in UTC, or off',
   },
   image: {
     type: 'text',
@@ -150,10 +161,13 @@ export interface OperationDefinition {
    * What a caller requires besides `repair.execute`.
    *
    * - `restore`: `backup.restore`.
+   * - `rehearse`: `backup.rehearse`.
    * - `change`: the permissions of a create request for the app, also for the plan.
    * - `change-repository`: the same to start it, if `image` has another repository.
    */
-  permissions: ReadonlyArray<'restore' | 'change' | 'change-repository'>;
+  permissions: ReadonlyArray<
+    'restore' | 'rehearse' | 'change' | 'change-repository'
+  >;
   /** The fields of `AppInputs` that are read only for its plan. */
   facts: ReadonlyArray<
     'autoscalers' | 'storage' | 'claimUsers' | 'change' | 'stoppedRuns'
@@ -305,6 +319,31 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       needsNewerRole: true,
       permissions: ['restore'],
       facts: ['claimUsers'],
+      transitions: 'snapshot',
+    },
+    'set-schedule': {
+      phrase: 'set the schedule to {schedule}',
+      required: 'schedule',
+      isQuiet: true,
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
+    },
+    'copy-snapshot': {
+      phrase: 'restore {snapshot} of {target} into a copy',
+      required: 'snapshot',
+      optional: ['ordinal'],
+      needsNewerRole: true,
+      isQuiet: true,
+      permissions: ['rehearse'],
+      facts: [],
+      transitions: 'snapshot',
+    },
+    'delete-copy': {
+      phrase: 'delete the copy {app}-copy',
+      isQuiet: true,
+      permissions: [],
+      facts: [],
       transitions: 'snapshot',
     },
     update: {

@@ -1,4 +1,6 @@
+import { BackupStatus } from './backup';
 import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
+import { SnapshotCopyView } from './snapshotCopy';
 
 export interface VolumeSnapshotFacts extends ObjectFacts {
   /** The PVC that it was taken from. Absent for a pre-provisioned snapshot. */
@@ -23,6 +25,15 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   isOfStoppedApp?: true;
   /** Only if this plugin took it, of a PVC that the pod template names: that PVC as it was. */
   savedClaim?: ClaimFacts;
+  /** Only if a schedule of this plugin took it. */
+  auto?: {
+    /** The ID of the Backstage installation. Only that one deletes it. */
+    installation: string;
+    /** The UID of the PVC that it was taken from. */
+    claimUid: string;
+    /** How many snapshots its set has when it is complete. */
+    setSize: number;
+  };
 }
 
 export interface VolumeSnapshotClassFacts extends ObjectFacts {
@@ -31,11 +42,32 @@ export interface VolumeSnapshotClassFacts extends ObjectFacts {
   deletionPolicy: string;
 }
 
+/** The snapshot schedule of an app that is not Consul. */
+export interface SnapshotScheduleInputs {
+  /** Why no schedule takes snapshots of this app, with the fix. `state` is then `off`. */
+  disabled?: string;
+  state: 'off' | 'active' | 'invalid';
+  /** The schedule as it is written. Absent if none is set. */
+  text?: string;
+  /** `config` is the administrator's default. */
+  source?: 'annotation' | 'config';
+  /** Why the schedule is invalid. */
+  error?: string;
+  /** Absent while the schedule is off, and until it has been read from the database. `lastAt` is of the newest complete, ready set. */
+  status?: BackupStatus;
+  /** Why the last run failed, while `status` is `failed`. */
+  lastError?: string;
+  /** Set if the default schedule skips the app, or a PVC with its data: what the storage lacks. */
+  unsupported?: string;
+}
+
 /** The VolumeSnapshots of an app's PVCs. */
 export interface SnapshotInputs {
   items: VolumeSnapshotFacts[];
   /** The snapshots, of any app, that its pending and future PVCs are filled from. */
   sources?: VolumeSnapshotFacts[];
+  /** The PVCs of the whole namespace that wait to be filled from a snapshot. Set only to delete snapshots. */
+  pendingClaims?: ClaimFacts[];
   /** Absent if they cannot be read. */
   classes?: VolumeSnapshotClassFacts[];
   /** Why the VolumeSnapshots cannot be read, in one sentence with its fix. */
@@ -44,6 +76,10 @@ export interface SnapshotInputs {
   inherited?: string[];
   /** The VolumeSnapshot that a request names, if it is not among `items`. Set only for plans. */
   requested?: VolumeSnapshotFacts;
+  /** The PVCs of the app's copy. */
+  copyClaims?: ClaimFacts[];
+  /** `statefulApps.snapshots.copyImage`. Set only for plans. */
+  copyImage?: string;
 }
 
 /** One VolumeSnapshot. It is crash-consistent, and not a verified backup. @public */
@@ -78,6 +114,8 @@ export interface SnapshotsView {
   newestAt?: string;
   /** Set for apps that are not restored from snapshots: why, and what to use instead. */
   notRestored?: string;
+  /** The pod that `copy-snapshot` created, until its PVCs are gone. */
+  copy?: SnapshotCopyView;
 }
 
 /** The replacement of one PVC's volume. @public */
@@ -149,6 +187,11 @@ export const SNAPSHOT_KEYS = {
   revision: 'stateful-apps.io/revision',
   stopped: 'stateful-apps.io/app-stopped',
   claim: 'stateful-apps.io/claim',
+  /** The annotations of the VolumeSnapshots that a schedule takes. */
+  trigger: 'stateful-apps.io/trigger',
+  installation: 'stateful-apps.io/installation',
+  claimUid: 'stateful-apps.io/claim-uid',
+  setSize: 'stateful-apps.io/snapshot-set-size',
   /** The label that marks a staging pod. */
   staging: 'stateful-apps.io/staging',
   /** Tells a provisioner where the first pod will run. The scheduler usually sets it. */

@@ -1,5 +1,6 @@
 import { AdviceCounts, AdviceReason, AdviceSource } from './advice';
 import { BackupStatus } from './backup';
+import { Protection } from './protection';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
 import { MemberHealthView } from './memberHealth';
@@ -325,6 +326,8 @@ export interface AppView {
   keptStorage?: Survival;
   /** Set if the StatefulSet is known to have no revision to roll back to. */
   hasOneRevision?: true;
+  /** The backend sets it for every app. */
+  protection?: Protection;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
   snapshots?: SnapshotsView;

@@ -38,7 +38,7 @@ function assess({
   const view = assessSetup({
     now: '2026-11-22T10:00:00.000Z',
     configProblems: [],
-    features: { create: ON, repair: ON, backup: ON },
+    features: { create: ON, repair: ON, backup: ON, snapshots: ON },
     database: { kind: 'server' },
     store: { location: '/backups', warnings: [] },
     clusters: [
@@ -74,6 +74,16 @@ describe('assessSetup', () => {
   });
 
   describe('RBAC', () => {
+    it.each([
+      ['repair-snapshots', 'repair-rbac'],
+      ['read-snapshots', 'read-rbac'],
+    ])('requires %s only for scheduled snapshots', (grant, id) => {
+      const statusWith = (schedulesSnapshots: boolean) =>
+        assess({ scope: { schedulesSnapshots }, denied: [grant] })[id].status;
+      expect(statusWith(false)).toBe('passed');
+      expect(statusWith(true)).toBe('failed');
+    });
+
     it('binds the role in each namespace that lacks it', () => {
       const scope = { writes: { repair: ['a', 'b'] } };
       const check = assess({ scope, denied: ['repair'] })['repair-rbac'];
@@ -231,13 +241,18 @@ describe('assessSetup', () => {
     [{ repair: OFF, backup: ON }, 'warning'],
     [{ repair: OFF, backup: OFF }, 'passed'],
   ])('rates an in-memory database by what needs it (%#)', (more, status) => {
-    const features = { create: ON, ...more };
+    const features = { create: ON, snapshots: ON, ...more };
     const { database } = assess({ features, database: { kind: 'memory' } });
     expect(database.status).toBe(status);
   });
 
   it('fails a feature that is requested but disabled, and skips the others', () => {
-    const features = { create: OFF, repair: { ...OFF, ...ON }, backup: ON };
+    const features = {
+      create: OFF,
+      repair: { ...OFF, ...ON },
+      backup: ON,
+      snapshots: ON,
+    };
     const { create, repair } = assess({ features });
     expect([create.status, repair.status]).toEqual(['skipped', 'failed']);
   });

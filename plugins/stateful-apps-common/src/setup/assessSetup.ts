@@ -23,7 +23,7 @@ const WORST_FIRST: SetupStatus[] = [
 
 /** Turns the facts of one run into results, each with its fix. @internal */
 export function assessSetup(facts: SetupFacts): SetupView {
-  const { create, repair, backup } = facts.features;
+  const { create, repair, backup, snapshots } = facts.features;
   const checks = [
     check('gateway', 'Gateway', assessGateway(facts)),
     check('config', 'Configuration', assessConfig(facts)),
@@ -32,6 +32,7 @@ export function assessSetup(facts: SetupFacts): SetupView {
     check('repair', 'Repairs', assessFeature(repair)),
     check('backup', 'Backups', assessFeature(backup)),
     check('backup-store', 'Backup store', assessStore(facts.store)),
+    check('snapshots', 'Scheduled snapshots', assessFeature(snapshots)),
     ...(facts.access
       ? [check('access', 'User access', assessUserAccess(facts.access))]
       : []),

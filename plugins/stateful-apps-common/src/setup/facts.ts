@@ -130,7 +130,10 @@ export interface SetupFacts {
   configProblems: string[];
   /** Mistakes in settings that are used all the same. */
   configWarnings?: string[];
-  features: Record<'create' | 'repair' | 'backup', SetupFeatureFacts>;
+  features: Record<
+    'create' | 'repair' | 'backup' | 'snapshots',
+    SetupFeatureFacts
+  >;
   /** Why the gateway did not list the clusters. */
   gatewayFailure?: SetupFailure;
   clusters: SetupClusterFacts[];

@@ -25,6 +25,8 @@ export interface SetupScope {
   /** The names and patterns of each feature that is enabled in the cluster. */
   writes: Partial<Record<'create' | 'repair' | 'backup', readonly string[]>>;
   createNamespaces: boolean;
+  /** Whether schedules take snapshots in the namespaces of `writes.repair`. */
+  schedulesSnapshots?: boolean;
   kubeletStats: boolean;
   /** The Service of `usage.prometheus`. `name` is `scheme:name:port`. */
   prometheusService?: { namespace: string; name: string };
@@ -87,7 +89,7 @@ export function planSetupAccess(
           (namespace &&
             matchesNamespace(scope.chartSecretNamespaces ?? [], namespace) &&
             FOR_CHART_SECRETS[grant]) ||
-          need,
+          (isForSchedules(scope, grant, namespace) ? 'required' : need),
         namespace,
         permissions: permissionsOf(grant).map(permission =>
           grant === 'probe-prometheus'
@@ -105,6 +107,18 @@ export function planSetupAccess(
       pattern => !all.some(it => matchesNamespace([pattern], it)),
     ),
   };
+}
+
+function isForSchedules(
+  { schedulesSnapshots, writes: { repair } }: SetupScope,
+  grant: SetupGrantName,
+  namespace: string | undefined,
+): boolean {
+  if (!schedulesSnapshots || !repair) return false;
+  return (
+    (grant === 'read-snapshots' || grant === 'repair-snapshots') &&
+    (!namespace || matchesNamespace(repair, namespace))
+  );
 }
 
 function entriesOf(

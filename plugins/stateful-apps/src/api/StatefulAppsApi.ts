@@ -37,6 +37,7 @@ import {
   RepairPlanView,
   RepairRequest,
   RepairRun,
+  ProtectionState,
   RepairsView,
   ServerViewsView,
   SetupView,
@@ -55,6 +56,8 @@ export interface AppListQuery {
   state?: HealthState;
   /** Text to find in the name, namespace, cluster or entity of an app, or the name of a pod, PVC or PersistentVolume. */
   search?: string;
+  /** Only apps in one of these protection states. */
+  protection?: ProtectionState[];
   /** Only apps for which `isDataAtRisk` is true. */
   dataAtRisk?: boolean;
   /** Only apps with `hasSingleCopy`. */

@@ -32,12 +32,6 @@ export const backupsMessages = {
       'A scheduled backup is overdue. Back up now, and check the backend log if it happens again.',
     schedule: 'The schedule is invalid. {{error}}',
   },
-  setSchedule: {
-    show: 'Set a schedule',
-    hide: 'Hide the command',
-    title: 'Backs up every hour. Add the annotation to the app’s manifest too.',
-    copy: 'Copy the command that sets a schedule',
-  },
   other: {
     title: 'Restore from another app',
     app: 'App that has the backup',

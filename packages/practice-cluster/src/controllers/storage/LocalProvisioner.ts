@@ -6,6 +6,7 @@ import { keyOf } from '../keyOf';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
 import { quantity } from './quantity';
+import { Snapshotter } from './Snapshotter';
 import { storageNames } from './storageNames';
 
 const CLAIMS = 'persistentvolumeclaims';
@@ -28,6 +29,7 @@ export class LocalProvisioner {
     private readonly random: Random,
     private readonly events: EventRecorder,
     private readonly machines: ReadonlyMap<string, Machine>,
+    private readonly snapshotter: Snapshotter,
   ) {
     this.queue = new WorkQueue(clock, key => this.sync(key));
   }
@@ -35,6 +37,10 @@ export class LocalProvisioner {
   start(): void {
     this.store.subscribe(({ object, type }, resource) => {
       if (resource === CLAIMS) this.queue.add(keyOf(object));
+      if (resource === 'volumesnapshots') {
+        for (const claim of this.store.list(CLAIMS, object.metadata.namespace))
+          this.queue.add(keyOf(claim));
+      }
       if (resource === VOLUMES && type !== 'DELETED') {
         this.queue.add(object.metadata.name);
       }
@@ -103,20 +109,26 @@ export class LocalProvisioner {
     const node = claim.metadata.annotations![storageNames.selectedNode];
     const name = `pvc-${claim.metadata.uid}`;
     const machine = this.machines.get(node);
-    if (!machine) {
+    const source = claim.spec.dataSourceRef ?? claim.spec.dataSource;
+    const files =
+      source && this.snapshotter.filesOf(claim.metadata.namespace, source.name);
+    if (!machine || (source && !files)) {
+      const why = machine
+        ? `snapshot ${source.name} is not ready`
+        : 'no such node';
       this.events.record(
         SOURCE,
         claim,
         'Warning',
         'ProvisioningFailed',
-        `failed to provision volume on ${node}: no such node`,
+        `failed to provision volume on ${node}: ${why}`,
       );
       return;
     }
     const path = `/var/volumes/${name}`;
-    machine.makeDirectory(path).capacity = quantity(
-      claim.spec.resources?.requests?.storage,
-    );
+    const directory = machine.makeDirectory(path);
+    if (files) directory.replaceWith(files);
+    directory.capacity = quantity(claim.spec.resources?.requests?.storage);
     this.store.create(VOLUMES, {
       metadata: {
         name,
@@ -140,7 +152,7 @@ export class LocalProvisioner {
           resourceVersion: claim.metadata.resourceVersion,
         },
         // Kubernetes expands only the volumes of a CSI driver.
-        csi: { driver: 'local.practice-cluster', volumeHandle: path },
+        csi: { driver: storageNames.provisioner, volumeHandle: path },
         nodeAffinity: {
           required: {
             nodeSelectorTerms: [

@@ -2,6 +2,7 @@ import { Clock, KubeObject, ObjectStore } from '../../types';
 import { keyOf } from '../keyOf';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
+import { claimNameOf } from './ephemeralClaims';
 import { storageNames } from './storageNames';
 
 const CLAIMS = 'persistentvolumeclaims';
@@ -73,9 +74,7 @@ export class StorageProtection {
 }
 
 function claimsOf(pod: KubeObject): string[] {
-  return (pod.spec.volumes ?? []).flatMap((volume: any) =>
-    volume.persistentVolumeClaim
-      ? [volume.persistentVolumeClaim.claimName]
-      : [],
+  return (pod.spec.volumes ?? []).flatMap(
+    (volume: any) => claimNameOf(pod, volume) ?? [],
   );
 }

@@ -1,7 +1,7 @@
 /** Annotations, finalizers and names that the parts of storage share. */
 export const storageNames = {
   className: 'standard',
-  provisioner: 'practice-cluster/local',
+  provisioner: 'local.practice-cluster',
   defaultClass: 'storageclass.kubernetes.io/is-default-class',
   selectedNode: 'volume.kubernetes.io/selected-node',
   storageProvisioner: 'volume.kubernetes.io/storage-provisioner',

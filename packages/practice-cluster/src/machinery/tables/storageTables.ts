@@ -102,6 +102,31 @@ export const STORAGE_TABLES: ReadonlyArray<[string, TableDefinition]> = [
     },
   ],
   [
+    'volumesnapshotclasses',
+    {
+      columns: columns(['Driver', 'DeletionPolicy', 'Age']),
+      cells: (it, now) => [
+        it.metadata.name,
+        it.driver,
+        it.deletionPolicy,
+        ageOf(it, now),
+      ],
+    },
+  ],
+  [
+    'volumesnapshots',
+    {
+      columns: columns(['ReadyToUse', 'SourcePVC', 'RestoreSize', 'Age']),
+      cells: (it, now) => [
+        it.metadata.name,
+        it.status?.readyToUse ?? false,
+        it.spec?.source?.persistentVolumeClaimName ?? '',
+        it.status?.restoreSize ?? '',
+        ageOf(it, now),
+      ],
+    },
+  ],
+  [
     'volumeattachments',
     {
       columns: [

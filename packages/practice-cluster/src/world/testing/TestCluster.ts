@@ -17,7 +17,10 @@ export class TestCluster {
   /** What happened, in order: time, kind of change, object, uid, version. */
   readonly trace: string[] = [];
 
-  constructor(seed = 1, options: { storage?: boolean; world?: boolean } = {}) {
+  constructor(
+    seed = 1,
+    options: { storage?: boolean; snapshots?: boolean; world?: boolean } = {},
+  ) {
     const { storage = true, world = true } = options;
     const random = SeededRandom.create(seed);
     this.store = DefaultObjectStore.create(this.clock, random);
@@ -33,6 +36,7 @@ export class TestCluster {
       random,
       store: this.store,
       storage,
+      snapshots: options.snapshots,
     });
     if (world) createFirstWorld(this.store);
     this.core.start();

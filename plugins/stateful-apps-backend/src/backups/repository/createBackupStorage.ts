@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { Clock } from '../../lib/clock';
 import { LocalBackupStore, readBackupStore } from '../stores/readBackupStore';
 import { BackupRepository } from '../types';
+import { readCount, requireRules } from '../settings';
 import { BackupFiles } from './BackupFiles';
 import { BackupIndex } from './BackupIndex';
 import { DefaultBackupRepository } from './DefaultBackupRepository';
@@ -89,30 +90,20 @@ export async function createBackupStorage(options: {
 }
 
 export function readMaxSnapshotBytes(config: Config): number {
-  return (readCount(config, 'maxSnapshotMiB', 1) ?? 4096) * 2 ** 20;
+  return (readCount(config, `${KEY}.maxSnapshotMiB`, 1) ?? 4096) * 2 ** 20;
 }
 
 export function readRetention(
   config: Config,
 ): RetentionPolicy & { adoptBefore?: number } {
   const policy = {
-    last: readCount(config, 'retention.last', 1) ?? 24,
-    daily: readCount(config, 'retention.daily', 0) ?? 7,
-    weekly: readCount(config, 'retention.weekly', 0) ?? 4,
-    safetyDays: readCount(config, 'retention.safetyDays', 1) ?? 7,
+    last: readCount(config, `${KEY}.retention.last`, 1) ?? 24,
+    daily: readCount(config, `${KEY}.retention.daily`, 0) ?? 7,
+    weekly: readCount(config, `${KEY}.retention.weekly`, 0) ?? 4,
+    safetyDays: readCount(config, `${KEY}.retention.safetyDays`, 1) ?? 7,
     adoptBefore: readTime(config, 'retention.adoptBefore'),
   };
-  // A mistyped rule would silently delete backups that it was meant to keep.
-  const unknown = config
-    .getOptionalConfig(`${KEY}.retention`)
-    ?.keys()
-    .find(name => !Object.hasOwn(policy, name));
-  if (unknown) {
-    throw new Error(
-      `${KEY}.retention.${unknown} is not a retention rule. Use last, daily, weekly, safetyDays or adoptBefore.`,
-    );
-  }
-  return policy;
+  return requireRules(config, `${KEY}.retention`, policy);
 }
 
 function readTime(config: Config, name: string): number | undefined {
@@ -124,18 +115,4 @@ function readTime(config: Config, name: string): number | undefined {
   throw new Error(
     `${KEY}.${name} is ${JSON.stringify(value)}. Use a timestamp such as 2026-03-01T12:00:00Z.`,
   );
-}
-
-function readCount(
-  config: Config,
-  name: string,
-  minimum: number,
-): number | undefined {
-  const value = config.getOptionalNumber(`${KEY}.${name}`);
-  if (value !== undefined && !(Number.isInteger(value) && value >= minimum)) {
-    throw new Error(
-      `${KEY}.${name} is ${value}. Use a whole number of at least ${minimum}.`,
-    );
-  }
-  return value;
 }

@@ -5,7 +5,6 @@ import { ManualClock } from '../../__testUtils__/ManualClock';
 import { openDatabase } from '../../lib/database/openDatabase';
 import { IncidentRecipients } from '../../notifications/IncidentRecipients';
 import { AppStore } from '../../state/AppStore';
-import { BackupSettings } from '../settings';
 import { BackupNotifier } from './BackupNotifier';
 import { BackupStates, setKeyOf } from './BackupStates';
 
@@ -31,12 +30,16 @@ it('tells the administrators who got an alert that the backups have recovered', 
         recipientsOf: async () => ({ entityRefs, reach: 'owners' }),
       },
       incidents: new IncidentRecipients(knex, clock),
-      settings: {} as BackupSettings,
       logger: mockServices.logger.mock(),
       delayMs: 0,
       states,
       clock,
-    }).notify(record, await states.get(setKeyOf(record)), { state }, {});
+    }).notify(
+      record,
+      await states.get(setKeyOf(record)),
+      { status: { state } },
+      {},
+    );
 
   await notify('failed', [shop, admins]);
   await notify('ok', [shop]);

@@ -19,7 +19,7 @@ import {
   Sender,
 } from '../../notifications/notifyOwners';
 import { AppRecord } from '../../state/AppStore';
-import { BackupSettings, scheduleOf } from '../settings';
+import { Schedule } from '../settings';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';
 
 /** What one backend replica remembers about the notifications of one StatefulSet. */
@@ -33,17 +33,27 @@ export interface NoticeTimers {
   isBusy?: boolean;
 }
 
+/** A status, and what its notification says about it. */
+export interface Alert {
+  status: BackupStatus;
+  /** Default: `backup`. */
+  noun?: 'backup' | 'snapshot';
+  schedule?: Schedule;
+  /** Why the last run failed. */
+  error?: string;
+  dueAt?: string;
+}
+
 interface BackupAnnouncement extends Omit<Announcement, 'topic' | 'swap'> {
   /** The shared state as it was read. */
   before: Partial<BackupState>;
   after(delivery: Delivery): Partial<BackupState>;
 }
 
-/** Notifies owners of failed and overdue backups and of drops in keys, once across all backend replicas. */
+/** Notifies owners of failed and overdue backups and snapshots, and of drops in keys, once across all backend replicas. */
 export class BackupNotifier {
   constructor(
     private readonly options: Sender & {
-      settings: BackupSettings;
       states: BackupStates;
       /** How long a problem must last. Absent if notifications are disabled. */
       delayMs?: number;
@@ -55,9 +65,10 @@ export class BackupNotifier {
   async notify(
     record: AppRecord,
     state: BackupState,
-    status: BackupStatus,
+    alert: Alert,
     timers: NoticeTimers,
   ): Promise<void> {
+    const { status } = alert;
     const { owners, delayMs, clock, logger } = this.options;
     const now = clock.elapsed();
     const isProblem = status.state === 'failed' || status.state === 'overdue';
@@ -71,7 +82,7 @@ export class BackupNotifier {
     const hasLasted = now >= (timers.problemSince ?? -Infinity) + delayMs;
     const mayRecheck = now >= (timers.recheckAt ?? -Infinity);
     const due = [
-      hasLasted ? this.#ofProblem(record, state, status, isProblem) : undefined,
+      hasLasted ? this.#ofProblem(record, state, alert, isProblem) : undefined,
       ofDrop(record, state, status),
     ].flatMap(it => (it && (!it.pending || mayRecheck) ? it : []));
     if (due.length === 0) return;
@@ -113,12 +124,12 @@ export class BackupNotifier {
   #ofProblem(
     record: AppRecord,
     state: BackupState,
-    status: BackupStatus,
+    alert: Alert,
     isProblem: boolean,
   ): BackupAnnouncement | undefined {
     const { told, pending } = parseDelivery(state.notified);
     if (isProblem ? told && !pending : !told) return undefined;
-    const notice = this.#noticeOf(record, state, status);
+    const notice = noticeOf(record, alert);
     const before = { notified: state.notified, notified_at: state.notified_at };
     const incident = told
       ? (state.notified_at ?? undefined)
@@ -133,47 +144,47 @@ export class BackupNotifier {
       pending,
       before,
       after: delivery => ({
-        notified: withDelivery(status.state, delivery),
+        notified: withDelivery(alert.status.state, delivery),
         notified_at: incident ?? null,
       }),
     };
   }
+}
 
-  #noticeOf(
-    { view, statefulSet }: AppRecord,
-    state: BackupState,
-    { state: status, lastAt }: BackupStatus,
-  ): Pick<Notice, 'title' | 'description' | 'severity'> {
-    const name = formatAppName(view.ref);
-    const newest = lastAt
-      ? `The newest backup was taken at ${lastAt}.`
-      : 'This StatefulSet has no backup.';
-    if (status === 'failed') {
-      const description = `${state.last_error} ${newest}`;
-      return {
-        title: `Backup of ${name} failed`,
-        description,
-        severity: 'high',
-      };
-    }
-    if (status === 'overdue') {
-      const { parsed } = scheduleOf(this.options.settings, statefulSet) ?? {};
-      const cause =
-        parsed?.type === 'invalid'
-          ? `The backup schedule is invalid. ${parsed.error}`
-          : `A backup was due at ${state.backup_due_at}.`;
-      return {
-        title: `Backup of ${name} is overdue`,
-        description: `${cause} ${newest}`,
-        severity: 'high',
-      };
-    }
+function noticeOf(
+  { view }: AppRecord,
+  { status, noun = 'backup', schedule, error, dueAt }: Alert,
+): Pick<Notice, 'title' | 'description' | 'severity'> {
+  const name = formatAppName(view.ref);
+  const subject = noun === 'backup' ? 'Backup' : 'Snapshot';
+  const kind = noun === 'backup' ? noun : 'complete scheduled set';
+  const newest = status.lastAt
+    ? `The newest ${kind} was taken at ${status.lastAt}.`
+    : `This StatefulSet has no ${kind}.`;
+  if (status.state === 'failed') {
     return {
-      title: `Backup problem of ${name} is resolved`,
-      description: newest,
-      severity: 'low',
+      title: `${subject} of ${name} failed`,
+      description: `${error} ${newest}`,
+      severity: 'high',
     };
   }
+  if (status.state === 'overdue') {
+    const cause =
+      schedule?.parsed.type === 'invalid'
+        ? `The ${noun} schedule is invalid. ${schedule.parsed.error}`
+        : `A ${noun} was due at ${dueAt}.`;
+    return {
+      title: `${subject} of ${name} is overdue`,
+      description: `${cause} ${newest}`,
+      severity: 'high',
+    };
+  }
+  const isOff = noun === 'snapshot' && !schedule;
+  return {
+    title: `${subject} problem of ${name} is resolved`,
+    description: isOff ? 'No schedule takes snapshots of it now.' : newest,
+    severity: 'low',
+  };
 }
 
 function ofDrop(

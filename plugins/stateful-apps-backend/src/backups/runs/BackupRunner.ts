@@ -1,11 +1,8 @@
-import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
-import { ConflictError, NotAllowedError, toError } from '@backstage/errors';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
 import {
   AppRef,
   BackupManifest,
-  BackupRun,
   KUBERNETES_ID_ANNOTATION,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
@@ -14,25 +11,17 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
-import { Clock, isoTime } from '../../lib/clock';
 import { AppLookup } from '../../state/AppLookup';
 import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { keptDuringAmbiguity } from './ambiguousSchedule';
-import { BackupRuns, StoredRun } from './BackupRuns';
-import { BackupSlot, BackupSlots } from './BackupSlots';
+import { StoredRun } from './BackupRuns';
+import { BackupSlot } from './BackupSlots';
 import { BackupStates, setKeyOf } from './BackupStates';
 import { LiveSnapshots } from './LiveSnapshots';
 import { RepairActivity } from './RepairActivity';
-
-const BEAT_MS = 10_000;
-/** A run without a heartbeat for this long has lost its backend. */
-const ABANDONED_MS = 60_000;
-const MAX_ERROR_LENGTH = 2000;
-
-const INTERRUPTED =
-  'The Backstage backend stopped during the backup. Earlier backups are unchanged.';
+import { RunTracker, StartedRun } from './RunTracker';
 
 type TakeOptions = Parameters<BackupTaker['take']>[1];
 type Caller = Pick<TakeOptions, 'onWait'> & {
@@ -40,26 +29,10 @@ type Caller = Pick<TakeOptions, 'onWait'> & {
   slot: BackupSlot;
 };
 
-/** A run that this backend replica executes. */
-export interface StartedRun {
-  run: StoredRun;
-  /** Never rejects. */
-  outcome: Promise<{ run: StoredRun } & Result>;
-}
+type StartedBackup = StartedRun<{ backup: BackupManifest }>;
 
-type Result =
-  | { backup: BackupManifest; error?: undefined }
-  | { backup?: undefined; error: Error };
-
-/** Takes backups, and records each attempt as a run. */
+/** Takes Consul backups, each attempt as a run. */
 export class BackupRunner implements BackupTaker {
-  /** Called after the end of a run has been recorded. */
-  onFinished = () => {};
-  readonly #stopping = new AbortController();
-  readonly #active = new Map<string, Promise<unknown>>();
-  /** When the heartbeat of another replica's run last changed, by this replica's clock. */
-  #seen = new Map<string, { beats: number; at: number }>();
-
   constructor(
     private readonly options: {
       settings: BackupSettings;
@@ -67,26 +40,22 @@ export class BackupRunner implements BackupTaker {
       snapshots: LiveSnapshots;
       repository: BackupRepository;
       storeError?: string;
-      slots: BackupSlots;
-      runs: BackupRuns;
+      tracker: RunTracker;
       states: BackupStates;
       repairs: RepairActivity;
       ownersOf: (record: AppRecord) => Promise<string[]>;
       /** IDs of the backups that running rehearsals read. */
       rehearsing: () => Promise<string[]>;
-      auditor: AuditorService;
-      clock: Clock;
-      logger: LoggerService;
     },
   ) {}
 
   async take(app: AppRef, options: TakeOptions): Promise<BackupManifest> {
-    const { backup, error } = await (await this.start(app, options)).outcome;
+    const { saved, error } = await (await this.start(app, options)).outcome;
     if (error) throw error;
-    return backup;
+    return saved.backup;
   }
 
-  async start(app: AppRef, options: TakeOptions): Promise<StartedRun> {
+  async start(app: AppRef, options: TakeOptions): Promise<StartedBackup> {
     const occasion = `request:${randomUUID()}`;
     const started = await this.attempt(app, options, { occasion, attempt: 1 });
     return started!;
@@ -95,49 +64,39 @@ export class BackupRunner implements BackupTaker {
   /** Starts a numbered attempt, unless another backend replica has claimed it. */
   async attempt(
     ref: AppRef,
-    { trigger, createdBy, signal, isForUndo, onWait }: TakeOptions,
+    { trigger, createdBy, signal: cancel, isForUndo, onWait }: TakeOptions,
     claim: Pick<StoredRun, 'occasion' | 'attempt'>,
-  ): Promise<StartedRun | undefined> {
-    const { settings, storeError, apps, runs, clock } = this.options;
-    this.#stopping.signal.throwIfAborted();
+  ): Promise<StartedBackup | undefined> {
+    const { settings, storeError, apps, tracker } = this.options;
     const record = apps.record(ref);
     const disabled = whyDisabled(settings, ref, record.statefulSet);
     if (disabled) throw new NotAllowedError(disabled);
     if (storeError && !isForUndo) throw new ConflictError(storeError);
-    const run = await runs.claim({
-      ...claim,
-      ref,
-      setUid: appUidOf(record.statefulSet),
-      trigger,
-      createdBy,
-      startedAt: isoTime(clock),
-    });
-    if (!run) return undefined;
-    const outcome = this.#execute(run, record, { signal, onWait }).finally(() =>
-      this.#active.delete(run.id),
+    return tracker.attempt(
+      record,
+      { ...claim, trigger, createdBy },
+      {
+        action: 'take a backup',
+        signal: cancel,
+        work: async (run, signal, slot) => {
+          const backup = await this.#save(run, record, {
+            signal,
+            onWait,
+            slot,
+          });
+          return { backup, backupId: backup.id, bytes: backup.snapshot.bytes };
+        },
+        // A restore is waiting for its safety backup.
+        afterwards: trigger === 'safety' ? undefined : () => this.prune(ref),
+      },
     );
-    this.#active.set(run.id, outcome);
-    return { run, outcome };
   }
 
-  /** Fails the runs of killed backends. The scheduler retries automatic ones; a user's request is retried once, here. */
-  async failAbandoned(): Promise<void> {
-    const { runs, clock } = this.options;
-    const now = clock.elapsed();
-    const before = this.#seen;
-    this.#seen = new Map();
-    for (const run of await runs.running()) {
-      if (this.#active.has(run.id)) continue;
-      const last = before.get(run.id);
-      const at = last?.beats === run.beats ? last.at : now;
-      this.#seen.set(run.id, { beats: run.beats, at });
-      if (now - at < ABANDONED_MS) continue;
-      const end = { finishedAt: isoTime(clock), error: INTERRUPTED };
-      if (!(await this.#finish(run, end, run.beats))) continue;
-      if (run.trigger === 'manual' && run.attempt === 1) {
-        await this.#retry(run).catch(this.#warn(run.ref, 'retry a backup'));
-      }
-    }
+  /** Repeats a user's request once after its backend was killed. The scheduler retries the automatic runs. */
+  async retryAbandoned(run: StoredRun): Promise<void> {
+    if (run.trigger !== 'manual' || run.attempt !== 1) return;
+    const warn = this.options.tracker.warn(run.ref, 'retry a backup');
+    await this.#retry(run).catch(warn);
   }
 
   /** Deletes the backups that retention does not keep and nothing is using. Never throws. */
@@ -155,13 +114,8 @@ export class BackupRunner implements BackupTaker {
       ];
       await repository.prune(ref, { keep });
     } catch (error) {
-      this.#warn(ref, 'delete expired backups')(error);
+      this.options.tracker.warn(ref, 'delete expired backups')(error);
     }
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping.abort(new Error(INTERRUPTED));
-    await Promise.all(this.#active.values());
   }
 
   async #retry(run: StoredRun): Promise<void> {
@@ -170,71 +124,6 @@ export class BackupRunner implements BackupTaker {
     const repairs = await this.options.repairs.running();
     if (repairs.some(repair => repair.setUid === setUid)) return;
     await this.attempt(ref, run, { occasion, attempt: 2 });
-  }
-
-  async #execute(
-    run: StoredRun,
-    record: AppRecord,
-    { signal: cancel, onWait }: Partial<Caller>,
-  ): StartedRun['outcome'] {
-    const done = new AbortController();
-    const signal = AbortSignal.any(
-      [done.signal, this.#stopping.signal, cancel ?? []].flat(),
-    );
-    const slot = this.options.slots.take(run.ref.cluster, run.trigger, signal);
-    const stopBeating = this.#beat(run);
-    let result: Result;
-    try {
-      result = {
-        backup: await this.#audited(run, record, { signal, onWait, slot }),
-      };
-    } catch (error) {
-      result = { error: toError(signal.aborted ? signal.reason : error) };
-      this.#warn(run.ref, 'take a backup')(result.error);
-    } finally {
-      done.abort();
-      stopBeating();
-    }
-    const { backup, error } = result;
-    const end = {
-      finishedAt: isoTime(this.options.clock),
-      backupId: backup?.id,
-      bytes: backup?.snapshot.bytes,
-      error: error?.message.slice(0, MAX_ERROR_LENGTH),
-    };
-    await this.#finish(run, end).catch(this.#warn(run.ref, 'record a backup'));
-    // A restore is waiting for its safety backup.
-    if (backup && run.trigger !== 'safety') await this.prune(run.ref);
-    const state = backup ? 'succeeded' : 'failed';
-    return { ...result, run: { ...run, ...end, state } };
-  }
-
-  async #audited(
-    run: StoredRun,
-    record: AppRecord,
-    caller: Caller,
-  ): Promise<BackupManifest> {
-    const { ref, id, trigger, createdBy } = run;
-    const event = await this.options.auditor.createEvent({
-      eventId: 'app-backup',
-      severityLevel: 'medium',
-      meta: {
-        actionType: 'save',
-        app: { ...ref },
-        run: id,
-        trigger,
-        ...(createdBy && { initiator: createdBy }),
-      },
-    });
-    let backup: BackupManifest;
-    try {
-      backup = await this.#save(run, record, caller);
-    } catch (error) {
-      await event.fail({ error: toError(error) });
-      throw error;
-    }
-    await event.success({ meta: { backup: backup.id } });
-    return backup;
   }
 
   async #save(
@@ -315,43 +204,5 @@ export class BackupRunner implements BackupTaker {
       isDuringLoss: isDuringLoss(facts) || undefined,
       restoredAt: request?.repair === 'restore' ? endedAt : undefined,
     };
-  }
-
-  async #finish(
-    { id, ref, setUid }: StoredRun,
-    end: Pick<BackupRun, 'finishedAt' | 'backupId' | 'bytes' | 'error'>,
-    beats?: number,
-  ): Promise<boolean> {
-    const { runs, states } = this.options;
-    const record = () =>
-      states.update(
-        { cluster: ref.cluster, setUid },
-        { last_run_id: id, last_error: end.error ?? null },
-      );
-    // A client that sees its run end must also see the new status.
-    if (beats === undefined) await record();
-    if (!(await runs.finish(id, end, beats))) return false;
-    if (beats !== undefined) await record();
-    this.onFinished();
-    return true;
-  }
-
-  #beat({ id, ref }: StoredRun): () => void {
-    const { runs, clock } = this.options;
-    let cancel: () => void;
-    const beat = () => {
-      cancel = clock.after(BEAT_MS, beat);
-      runs.beat(id).catch(this.#warn(ref, 'record a backup'));
-    };
-    cancel = clock.after(BEAT_MS, beat);
-    return () => cancel();
-  }
-
-  #warn(ref: AppRef, action: string): (error: unknown) => void {
-    return error =>
-      this.options.logger.warn(
-        `Could not ${action} of ${stringifyAppRef(ref)}.`,
-        toError(error),
-      );
   }
 }

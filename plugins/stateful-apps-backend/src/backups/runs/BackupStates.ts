@@ -33,6 +33,10 @@ export interface BackupState {
   notified_drop: string | null;
   /** Since when the backup schedule has been ambiguous. */
   ambiguous_since: string | null;
+  /** When the last scheduled VolumeSnapshot set was started. It names the set. */
+  set_started_at: string | null;
+  /** The run of that set, until the set is ready or its unready snapshots are gone. */
+  open_set_run_id: string | null;
 }
 
 const EMPTY: BackupState = {
@@ -46,6 +50,8 @@ const EMPTY: BackupState = {
   notified_at: null,
   notified_drop: null,
   ambiguous_since: null,
+  set_started_at: null,
+  open_set_run_id: null,
 };
 
 type Row = BackupState & { cluster: string; set_uid: string };

@@ -30,10 +30,10 @@ import { InputsSource } from '../../state/sources';
 import { diffSnapshots } from '../diffSnapshots';
 import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupStorage } from '../repository/createBackupStorage';
-import { BackupMonitor } from '../runs/BackupMonitor';
 import { BackupRunner } from '../runs/BackupRunner';
 import { BackupRuns, toRunView } from '../runs/BackupRuns';
 import { BackupState, BackupStates, setKeyOf } from '../runs/BackupStates';
+import { ConsulStatus } from '../runs/ConsulStatus';
 import { LiveSnapshots } from '../runs/LiveSnapshots';
 import { isOfSet, RepairActivity, replacesData } from '../runs/RepairActivity';
 import {
@@ -72,7 +72,7 @@ export class DefaultBackupService implements BackupService {
       access: BackupAccess;
       storage: BackupStorage;
       runner: BackupRunner;
-      monitor: BackupMonitor;
+      status: ConsulStatus;
       snapshots: LiveSnapshots;
       runs: BackupRuns;
       states: BackupStates;
@@ -88,7 +88,7 @@ export class DefaultBackupService implements BackupService {
     { credentials, deleted }: BackupCall & { deleted?: boolean },
   ): Promise<BackupsView> {
     const { settings, store, apps, runs, states } = this.options;
-    const { access, storage, rehearsals, monitor } = this.options;
+    const { access, storage, rehearsals, status } = this.options;
     const found = store.get(ref);
     // Runs are read first, so that the backup of a succeeded run is listed.
     const attempts = found ? await runs.list(setKeyOf(found)) : [];
@@ -117,7 +117,7 @@ export class DefaultBackupService implements BackupService {
     return {
       ...listed,
       warnings: listed.warnings.concat(ambiguity ?? []),
-      status: await monitor.statusOf(record, state, backups),
+      status: await status.statusOf(record, state, backups),
       schedule: this.#scheduleView(record, state),
       recovery: inputs && recoveryOffer(inputs, record.assessed.verdict, own),
     };

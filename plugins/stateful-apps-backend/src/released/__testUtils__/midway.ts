@@ -26,7 +26,7 @@ export const MIDWAY = {
 
 type Name = keyof typeof MIDWAY;
 
-/** The practice cluster has no VolumeSnapshots, but restoring a replaced volume is the same swap. */
+/** Restoring a replaced volume is the same swap as restoring a snapshot. */
 function addAppWithReplacedVolume({ world: { store, clock } }: BackupDriver) {
   const labels = { app: 'files' };
   const volumeMounts = [{ name: 'data', mountPath: '/data' }];

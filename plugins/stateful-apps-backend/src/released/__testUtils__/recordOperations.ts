@@ -155,7 +155,7 @@ async function beginUpdate(app) {
   return { id, replaced: [pod] };
 }
 
-/** The practice cluster has no VolumeSnapshots, so these runs use a fake gateway. */
+/** This stage's storage takes no VolumeSnapshots, so these runs use a fake gateway. */
 async function runSnapshotOperations() {
   const inputs = withSnapshots(loadFixture('web-two-identities'));
   const { knex } = stage;

@@ -15,6 +15,7 @@ import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { verifyRestore } from '../restore/verifyRestore';
 import { createClaims, expandClaims } from '../volumes/claims';
+import { createCopy, deleteCopy } from '../volumes/copies';
 import { growClaims } from '../volumes/growClaims';
 import { reserveVolumes } from '../volumes/prepareSwap';
 import { recreateSet } from '../volumes/recreateSet';
@@ -39,6 +40,7 @@ import { recoverPeers } from './recoverPeers';
 import { removeRescue } from './rescuePod';
 import { restoreSnapshot } from './restoreSnapshot';
 import { saveData, saveSnapshot } from './saveData';
+import { setSchedule } from './setSchedule';
 import { verify } from './verify';
 import { verifyCopy } from './verifyCopy';
 
@@ -61,6 +63,7 @@ export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'delete-claim': deleteClaim,
   'give-up-hosts': giveUpHosts,
   'change-set': changeSet,
+  'set-schedule': setSchedule,
   'check-restore': checkRestore,
   'safety-backup': takeSafetyBackup,
   'restore-backup': restoreBackup,
@@ -86,6 +89,8 @@ export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'reschedule-pod': reschedulePod,
   'take-snapshots': takeSnapshots,
   'delete-snapshots': deleteSnapshots,
+  'create-copy': createCopy,
+  'delete-copy': deleteCopy,
   'stage-volumes': stageVolumes,
   'reserve-volumes': reserveVolumes,
   'swap-volumes': swapVolumes,

@@ -1,3 +1,4 @@
+import { AppRef, RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
   projectObject,
   VolumeSnapshotFacts,
@@ -19,6 +20,27 @@ async function readSnapshot(
   );
 }
 
+/** Runs `sync` where a PVC is mounted. Returns the pods in which it failed, since many images have no such command. */
+export async function flushWrites(
+  pins: (RepairAction & { type: 'take-snapshots' })['sync'],
+  options: {
+    gateway: Pick<ActionContext['gateway'], 'run'>;
+    ref: AppRef;
+    signal: AbortSignal;
+  },
+): Promise<string[]> {
+  const { gateway, signal } = options;
+  const { cluster, namespace } = options.ref;
+  const failed: string[] = [];
+  for (const pin of pins) {
+    const result = await gateway
+      .run({ ...pin, cluster, namespace }, { command: 'sync' }, { signal })
+      .catch(() => undefined);
+    if (result?.exitCode !== 0) failed.push(pin.pod);
+  }
+  return failed;
+}
+
 /** Creates the snapshots close together, and waits until their content is fixed. */
 export const takeSnapshots: ActionHandler<'take-snapshots'> = async (
   { manifests, sync },
@@ -33,16 +55,11 @@ export const takeSnapshots: ActionHandler<'take-snapshots'> = async (
     else if (!context.isRepeated || found.appUid !== run.setUid)
       throw new Error(`Another VolumeSnapshot has the name ${name}.`);
   }
-  const { cluster, namespace } = run.ref;
-  for (const pin of missing.length > 0 ? sync : []) {
-    // Many images have no sync command.
-    const result = await gateway
-      .run({ ...pin, cluster, namespace }, { command: 'sync' }, { signal })
-      .catch(() => undefined);
-    if (result?.exitCode !== 0)
-      await note(
-        `sync could not run in ${pin.pod}, so its snapshot may lack writes that the app has not flushed.`,
-      );
+  const pins = missing.length > 0 ? sync : [];
+  for (const pod of await flushWrites(pins, { ...context, ref: run.ref })) {
+    await note(
+      `sync could not run in ${pod}, so its snapshot may lack writes that the app has not flushed.`,
+    );
   }
   for (const manifest of missing) {
     await gateway.createObject(

@@ -1,7 +1,7 @@
 import { expectDescribed } from '../../__testUtils__/openApi';
 import { RepairDriver } from '../../__testUtils__/RepairDriver';
 
-// The practice cluster has no snapshots, but an undo swaps volumes in the same way.
+// An undo swaps volumes in the same way as the restore of a snapshot.
 jest.setTimeout(600_000);
 
 const CLAIMS = 'persistentvolumeclaims';

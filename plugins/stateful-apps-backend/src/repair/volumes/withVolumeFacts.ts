@@ -1,3 +1,4 @@
+import { Config } from '@backstage/config';
 import {
   RepairRequest,
   RepairRun,
@@ -8,6 +9,7 @@ import {
   findOperation,
   isForwardOnly,
   namedClaims,
+  parseCopyImage,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
@@ -63,7 +65,12 @@ export function withVolumeFacts(
   {
     gateway,
     fleet,
-  }: { gateway: Gateway; fleet: Pick<FleetWatcher, 'clusters'> },
+    config,
+  }: {
+    gateway: Gateway;
+    fleet: Pick<FleetWatcher, 'clusters'>;
+    config?: Config;
+  },
 ): PlanInputs {
   return {
     async addTo(known, request, run) {
@@ -75,6 +82,18 @@ export function withVolumeFacts(
         store?.find('volumesnapshots', request.snapshot, ref.namespace);
       if (requested && snapshots?.items.every(it => it.uid !== requested.uid))
         inputs = { ...inputs, snapshots: { ...snapshots, requested } };
+      if (request.repair === 'copy-snapshot' && inputs.snapshots) {
+        const copyImage = parseCopyImage(
+          config?.getOptional('statefulApps.snapshots'),
+        );
+        return { ...inputs, snapshots: { ...inputs.snapshots, copyImage } };
+      }
+      if (request.repair === 'delete-snapshot' && store && inputs.snapshots) {
+        const pendingClaims = [...store.all('persistentvolumeclaims')].filter(
+          it => it.sourceSnapshot && it.namespace === ref.namespace,
+        );
+        return { ...inputs, snapshots: { ...inputs.snapshots, pendingClaims } };
+      }
       if (findOperation(request.repair)?.facts.includes('storage')) {
         if (!store) return inputs;
         const claims = [...store.all('persistentvolumeclaims')].filter(

@@ -80,6 +80,15 @@ paths:
               type: string
               maxLength: 253
               format: dns-subdomain
+        - name: protection
+          in: query
+          allowReserved: true
+          description: Only apps in one of these protection states.
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              $ref: "#/components/schemas/ProtectionState"
         - name: singleCopy
           in: query
           allowReserved: true
@@ -137,6 +146,7 @@ paths:
               - usage
               - backup
               - changed
+              - protection
             default: state
         - name: order
           in: query
@@ -499,6 +509,9 @@ paths:
               - snapshot-volumes
               - delete-snapshot
               - restore-volumes
+              - copy-snapshot
+              - delete-copy
+              - set-schedule
               - update
               - upgrade
               - renew-certificate
@@ -586,6 +599,14 @@ paths:
           schema:
             type: string
             maxLength: 253
+        - name: schedule
+          in: query
+          allowReserved: true
+          description: For set-schedule, an interval such as 6h, a cron expression in UTC,
+            or off.
+          schema:
+            type: string
+            maxLength: 200
         - name: image
           in: query
           allowReserved: true
@@ -610,8 +631,8 @@ paths:
         - name: snapshot
           in: query
           allowReserved: true
-          description: For restore-volumes and delete-snapshot, the name of a set or a
-            VolumeSnapshot.
+          description: For restore-volumes, copy-snapshot and delete-snapshot, the name of
+            a set or a VolumeSnapshot.
           schema:
             type: string
             maxLength: 253
@@ -2550,6 +2571,8 @@ components:
           minItems: 1
           items:
             $ref: "#/components/schemas/MemberView"
+        protection:
+          $ref: "#/components/schemas/Protection"
         hasSingleCopy:
           description: Some data has one copy, or none that outlives its pod, and no
             snapshot or backup from the last 30 days.
@@ -3135,6 +3158,19 @@ components:
               type: string
               maxLength: 253
         - type: object
+          description: Sets the schedule of a Consul's backups, or of another app's
+            snapshots.
+          additionalProperties: false
+          required:
+            - repair
+            - schedule
+          properties:
+            repair:
+              const: set-schedule
+            schedule:
+              type: string
+              maxLength: 200
+        - type: object
           description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
           additionalProperties: false
           required:
@@ -3159,6 +3195,30 @@ components:
             snapshot:
               type: string
               maxLength: 253
+        - type: object
+          description: Mounts one replica's data from a set or a VolumeSnapshot in a
+            separate pod, for 24 hours. The default replica is the first in the
+            set.
+          additionalProperties: false
+          required:
+            - repair
+            - snapshot
+          properties:
+            repair:
+              const: copy-snapshot
+            snapshot:
+              type: string
+              maxLength: 253
+            ordinal:
+              $ref: "#/components/schemas/Count"
+        - type: object
+          description: Deletes the pod that copy-snapshot created, and its PVCs.
+          additionalProperties: false
+          required:
+            - repair
+          properties:
+            repair:
+              const: delete-copy
         - type: object
           description: Restores a set or a VolumeSnapshot in place, and keeps the replaced
             volumes.
@@ -3929,6 +3989,26 @@ components:
         - createdAt
         - consul
         - trigger
+    ProtectionState:
+      description: >-
+        - `failing`: a schedule applies, but it failed, or is overdue or
+        invalid.
+
+        - `unprotected`: nothing is known to save all of the data regularly.
+
+        - `unknown`: the evidence is unreadable, not there yet, or only
+        declared.
+
+        - `protected`: current backups or snapshots cover all data.
+
+        - `no-data`: no volume holds data, or may.
+      type: string
+      enum:
+        - failing
+        - unprotected
+        - unknown
+        - protected
+        - no-data
     DescribedEntitiesView:
       description: Response of `GET /entities`.
       type: object
@@ -7503,8 +7583,7 @@ components:
       additionalProperties: false
     AppSummary:
       description: One row of the fleet page and of the overview card. The enclosing
-        list or message reports how current it is. As JSON, a healthy app with
-        three servers takes about 170 bytes, and 45 more with an entity.
+        list or message reports how current it is.
       type: object
       properties:
         id:
@@ -7562,6 +7641,9 @@ components:
           description: When the state last changed, in whole seconds. Absent until a
             change is observed.
           $ref: "#/components/schemas/Instant"
+        protection:
+          description: As in `AppView`.
+          $ref: "#/components/schemas/Protection"
         backup:
           description: Absent unless backups are enabled for the app.
           $ref: "#/components/schemas/BackupStatus"
@@ -7628,6 +7710,24 @@ components:
         - dies-with-container
         - not-data
         - unknown
+    Protection:
+      description: Whether an app's data can be brought back. Only evidence gives
+        `protected`.
+      type: object
+      properties:
+        state:
+          $ref: "#/components/schemas/ProtectionState"
+        reason:
+          description: The evidence, or what is missing and its fix, in English sentences.
+          type: string
+        newestAt:
+          description: When the newest backup or ready snapshot was taken, even a manual
+            one.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - state
+        - reason
+      additionalProperties: false
     DeletedAppView:
       description: An app whose StatefulSet was deleted after the backend had seen it.
       type: object
@@ -7906,6 +8006,9 @@ components:
           description: "Set for apps that are not restored from snapshots: why, and what
             to use instead."
           type: string
+        copy:
+          description: The pod that `copy-snapshot` created, until its PVCs are gone.
+          $ref: "#/components/schemas/SnapshotCopyView"
       required:
         - items
       additionalProperties: false
@@ -7948,6 +8051,40 @@ components:
         - claim
         - ordinal
         - state
+      additionalProperties: false
+    SnapshotCopyView:
+      description: A pod that mounts one replica's data from a snapshot, beside the
+        running app.
+      type: object
+      properties:
+        pod:
+          type: string
+        snapshot:
+          description: The set or VolumeSnapshot that it has the data of.
+          type: string
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        state:
+          description: That of its PVCs. The pod starts once they are `provisioned` and
+            its image is pulled.
+          type: string
+          enum:
+            - provisioning
+            - provisioned
+            - deleting
+        expiresAt:
+          description: When the backend deletes it, if repairs are enabled in its namespace.
+          $ref: "#/components/schemas/Instant"
+        command:
+          description: Opens a shell in it.
+          type: string
+      required:
+        - pod
+        - snapshot
+        - ordinal
+        - state
+        - expiresAt
+        - command
       additionalProperties: false
     DetectedSetting:
       description: One setting of an app, and where it was read.

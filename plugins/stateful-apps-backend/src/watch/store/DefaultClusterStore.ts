@@ -123,6 +123,10 @@ export class DefaultClusterStore implements ClusterStore {
       );
   }
 
+  copyClaimsOf({ namespace, name }: StatefulSetFacts): ClaimFacts[] {
+    return this.indexes.claimsByCopiedApp.get(objectKey(namespace, name));
+  }
+
   claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[] {
     return ofClaims(set, this.indexes.claimsByStem, it => it.name);
   }

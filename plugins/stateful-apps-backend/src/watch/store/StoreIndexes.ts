@@ -2,6 +2,7 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
   ControllerRevisionFacts,
+  copiedAppOf,
   DisruptionBudgetFacts,
   EndpointSliceFacts,
   FactsByResource,
@@ -66,6 +67,10 @@ export class StoreIndexes {
     const name = setNameOfClaim(claim);
     return name ? [objectKey(claim.namespace, name)] : [];
   });
+  readonly claimsByCopiedApp = new Index<ClaimFacts>(claim => {
+    const app = copiedAppOf(claim);
+    return app ? [objectKey(claim.namespace, app)] : [];
+  });
   readonly volumesByClaimStem = new Index<PersistentVolumeFacts>(({ claim }) =>
     claim ? [stemKey(claim.namespace, claim.name)] : [],
   );
@@ -122,7 +127,11 @@ export class StoreIndexes {
           this.podsByClaim,
         ];
       case 'persistentvolumeclaims':
-        return [this.claimsByStem, this.claimsBySetName];
+        return [
+          this.claimsByStem,
+          this.claimsBySetName,
+          this.claimsByCopiedApp,
+        ];
       case 'persistentvolumes':
         return [
           this.volumesByClaimStem,

@@ -1,5 +1,6 @@
 import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
+  copiedAppOf,
   FactsByResource,
   maySelect,
   NodeFacts,
@@ -36,7 +37,11 @@ const FINDERS: Finders = {
     const users = byClaim(store, claim.namespace, claim.name);
     const namesake =
       users.length === 0 &&
-      store.find('statefulsets', setNameOfClaim(claim) ?? '', claim.namespace);
+      store.find(
+        'statefulsets',
+        copiedAppOf(claim) ?? setNameOfClaim(claim) ?? '',
+        claim.namespace,
+      );
     return namesake ? [namesake.uid] : users;
   },
 

@@ -8,7 +8,7 @@ import { patroniApp } from '../../__testUtils__/patroniApp';
 import { loadFixture } from '../../testUtils';
 import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
 import { planRepair } from '../../repair/planRepair';
-import { advise, hasSingleCopy } from '../advise';
+import { advise, overviewOf } from '../advise';
 
 const SAVED = '2026-11-21T00:00:00Z';
 const LOST = '2026-11-22T00:00:00Z';
@@ -162,7 +162,9 @@ describe('VolumeLost', () => {
   });
 });
 
-describe('SingleCopy', () => {
+describe('hasSingleCopy', () => {
+  const hasSingleCopy = inputs => overviewOf(inputs).hasSingleCopy === true;
+
   function use(options, saved = 0) {
     app = withSnapshots(chartApp(options));
     app.snapshots.items.length = saved;
@@ -191,27 +193,12 @@ describe('SingleCopy', () => {
       0,
       false,
     ],
-  ])('counts like the fleet page: %s', (_, options, saved, expected) => {
+  ])('counts %s', (_, options, saved, expected) => {
     use(options, saved);
-    expect([Boolean(find('SingleCopy')), hasSingleCopy(app)]).toEqual([
-      expected,
-      expected,
-    ]);
+    expect(hasSingleCopy(app)).toBe(expected);
   });
 
   it('does not flag Consul on three nodes', () => {
     expect(hasSingleCopy(loadFixture('consul-persistent-healthy'))).toBe(false);
-  });
-
-  it('offers a snapshot and a schedule only if the storage supports them', () => {
-    use();
-    const { requests, patch } = find('SingleCopy');
-    expect(refusalOf(planRepair(app, requests[0]))).toBe('');
-    expect(patch.yaml).toMatch(
-      /SnapshotSchedule.*app: db.*snapshotClassName: snap/s,
-    );
-    app.snapshots.classes = [];
-    expect(find('SingleCopy')).not.toHaveProperty('patch');
-    expect(find('SingleCopy')).not.toHaveProperty('requests');
   });
 });

@@ -149,10 +149,6 @@ it('names a foreign snapshot and its origin, but does not offer it', () => {
   expect(adviceOf({ ...observe(app), statefulSet }).remedy).toContain(
     'from an earlier StatefulSet',
   );
-  const single = { ...scaled(app, 1), pods: app.pods.slice(0, 1) };
-  expect(adviceOf(single, 'SingleCopy').sentence).toContain(
-    'snapshots of an earlier',
-  );
   const { workload } = managedApp('none', { image: 'etcd' }).statefulSet;
   expect(
     adviceOf({ ...observe(app), statefulSet: { ...app.statefulSet, workload } })

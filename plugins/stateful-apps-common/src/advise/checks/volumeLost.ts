@@ -57,7 +57,7 @@ function withoutOwnSnapshot(
 }
 
 /** A dismissal on the PVC ends with that PVC, so it hides no later loss. */
-function isDismissed({ claim }: Loss): boolean {
+export function isDismissed({ claim }: Loss): boolean {
   const codes = claim?.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS];
   return /volume[-_]?lost/i.test(codes ?? '');
 }

@@ -603,6 +603,7 @@ export interface components {
             certificateExpiresAt?: components["schemas"]["Instant"];
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
+            protection?: components["schemas"]["Protection"];
             hasSingleCopy?: boolean;
             hasUnknownCopies?: boolean;
             hasBackupTool?: boolean;
@@ -741,12 +742,21 @@ export interface components {
             repair: "rescue-claim" | "delete-claim";
             claim: string;
         } | {
+            repair: "set-schedule";
+            schedule: string;
+        } | {
             repair: "snapshot-volumes";
             ordinal?: components["schemas"]["Count"];
             name?: string;
         } | {
             repair: "delete-snapshot";
             snapshot: string;
+        } | {
+            repair: "copy-snapshot";
+            snapshot: string;
+            ordinal?: components["schemas"]["Count"];
+        } | {
+            repair: "delete-copy";
         } | {
             repair: "restore-volumes";
             snapshot: string;
@@ -975,6 +985,7 @@ export interface components {
         RepairAction: Record<string, unknown>;
         RaftMark: Record<string, unknown>;
         PlannedBackup: Record<string, unknown>;
+        ProtectionState: "failing" | "unprotected" | "unknown" | "protected" | "no-data";
         DescribedEntitiesView: {
             items: components["schemas"]["DescribedEntity"][];
             complete: boolean;
@@ -1822,6 +1833,7 @@ export interface components {
             entityRefs?: string[];
             owners?: string[];
             changedAt?: components["schemas"]["Instant"];
+            protection?: components["schemas"]["Protection"];
             backup?: components["schemas"]["BackupStatus"];
             snapshotAt?: string;
             hasSingleCopy?: boolean;
@@ -1838,6 +1850,11 @@ export interface components {
             };
         };
         Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
+        Protection: {
+            state: components["schemas"]["ProtectionState"];
+            reason: string;
+            newestAt?: components["schemas"]["Instant"];
+        };
         DeletedAppView: {
             claims: string[];
             volumes: string[];
@@ -1899,6 +1916,7 @@ export interface components {
             unavailable?: string;
             newestAt?: string;
             notRestored?: string;
+            copy?: components["schemas"]["SnapshotCopyView"];
         };
         SnapshotView: {
             name: string;
@@ -1912,6 +1930,14 @@ export interface components {
             scheduledSet?: string;
             deletionPolicy?: string;
             isForeign?: boolean;
+        };
+        SnapshotCopyView: {
+            pod: string;
+            snapshot: string;
+            ordinal: components["schemas"]["Count"];
+            state: "provisioning" | "provisioned" | "deleting";
+            expiresAt: components["schemas"]["Instant"];
+            command: string;
         };
         DetectedSetting: {
             name: string;
@@ -1962,12 +1988,13 @@ export interface operations {
                 owner?: string[];
                 mine?: boolean;
                 node?: string[];
+                protection?: components["schemas"]["ProtectionState"][];
                 singleCopy?: boolean;
                 unknownCopies?: boolean;
                 recommendation?: components["schemas"]["AdviceReason"][];
                 details?: boolean;
                 noRecentBackup?: boolean;
-                sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "usage" | "backup" | "changed";
+                sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "usage" | "backup" | "changed" | "protection";
                 order?: "asc" | "desc";
                 limit?: number;
                 cursor?: string;
@@ -2221,7 +2248,7 @@ export interface operations {
     GetRepairPlan: {
         parameters: {
             query?: {
-                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "update" | "upgrade" | "renew-certificate" | "form-cluster" | "finish" | "restore";
+                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "copy-snapshot" | "delete-copy" | "set-schedule" | "update" | "upgrade" | "renew-certificate" | "form-cluster" | "finish" | "restore";
                 backup?: string;
                 key?: string[];
                 prefix?: string;
@@ -2233,6 +2260,7 @@ export interface operations {
                 size?: string;
                 template?: string;
                 storageClass?: string;
+                schedule?: string;
                 image?: string;
                 settings?: string;
                 name?: string;

@@ -45,6 +45,7 @@ export function summarizeApp(view: AppView): AppSummary {
     ...(view.hasSingleCopy && { hasSingleCopy: true }),
     ...(view.hasUnknownCopies && { hasUnknownCopies: true }),
     ...(view.hasBackupTool && { hasBackupTool: true }),
+    ...(view.protection && { protection: view.protection }),
     ...(view.backup && { backup: view.backup }),
     ...(view.snapshots?.newestAt && { snapshotAt: view.snapshots.newestAt }),
   };

@@ -1,4 +1,3 @@
-import { ANNOTATION_SNAPSHOTS } from '../../annotations';
 import { memoize } from '../../lib/memoize';
 import { VolumeView } from '../../model';
 import { AppDescription } from '../../model/replication';
@@ -29,7 +28,10 @@ export function appearsToReplicate(context: AssessContext): boolean {
 }
 
 /** The volumes that hold a replica's data, or may. */
-function dataVolumes(context: AssessContext, slot: IdentitySlot): VolumeView[] {
+export function dataVolumes(
+  context: AssessContext,
+  slot: IdentitySlot,
+): VolumeView[] {
   return volumeViews(context, slot).filter(
     it => it.holdsData || it.content === 'maybe-data',
   );
@@ -108,7 +110,7 @@ export function lastingCopies(context: AssessContext): number {
 }
 
 /** The PVCs that have a snapshot which still counts as a copy. */
-export function savedClaims(context: AssessContext): Set<string | undefined> {
+function savedClaims(context: AssessContext): Set<string | undefined> {
   return new Set(
     usableSnapshots(context)
       .filter(it => (timeSince(context, it.takenAt) ?? 0) <= COPY_AGE_MS)
@@ -151,12 +153,10 @@ export const singleCopies = memoize(
   (
     context: AssessContext,
   ): { slots: IdentitySlot[]; isCertain: boolean } | undefined => {
-    const { set, inputs } = context;
+    const { inputs } = context;
     const hasBackup =
-      set.annotations[ANNOTATION_SNAPSHOTS] ||
-      set.app.consul?.snapshotAgent ||
       (timeSince(context, inputs.backups?.status?.lastAt) ?? Infinity) <=
-        COPY_AGE_MS;
+      COPY_AGE_MS;
     if (hasBackup) return undefined;
     const all = slotsWithData(context);
     const saved = savedClaims(context);

@@ -12,6 +12,7 @@ import {
 } from '../../model';
 import { AssessContext } from '../context';
 import { namedClaims } from './sharedVolumes';
+import { snapshotCopyView } from './snapshotCopy';
 
 /** Another tool can keep thousands of single snapshots, and every view carries the list. */
 export const LISTED = 100;
@@ -228,5 +229,6 @@ export function snapshotsView(
     ...(unavailable && { unavailable }),
     newestAt: usableSnapshots(context)[0]?.takenAt,
     notRestored: whyNeverRestored(set),
+    copy: snapshotCopyView(context),
   };
 }

@@ -18,6 +18,18 @@ function projectSavedClaim(text: unknown): ClaimFacts | undefined {
   }
 }
 
+function projectAuto(
+  annotations: Record<string, unknown> = {},
+): Pick<VolumeSnapshotFacts, 'auto'> {
+  const installation = asName(annotations[SNAPSHOT_KEYS.installation], 128);
+  const claimUid = asName(annotations[SNAPSHOT_KEYS.claimUid], 128);
+  const setSize = Number(annotations[SNAPSHOT_KEYS.setSize]);
+  const isScheduled = annotations[SNAPSHOT_KEYS.trigger] === 'schedule';
+  return isScheduled && installation && claimUid && setSize > 0
+    ? { auto: { installation, claimUid, setSize } }
+    : {};
+}
+
 /** Projects a VolumeSnapshot. */
 export function projectVolumeSnapshot(
   raw: unknown,
@@ -48,6 +60,7 @@ export function projectVolumeSnapshot(
       isOfStoppedApp: true,
     }),
     savedClaim: projectSavedClaim(annotations?.[SNAPSHOT_KEYS.claim]),
+    ...projectAuto(annotations),
     ...(schedule && when && { scheduledSet: `${schedule}-${when}` }),
     ...(asTimestamp(status?.creationTime) && { isCut: true }),
   };

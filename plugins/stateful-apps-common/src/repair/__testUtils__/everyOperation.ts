@@ -5,6 +5,7 @@ import { planRestore } from '../operations/restore/planRestore';
 import { planRepair } from '../planRepair';
 import { approvedRun } from './approvedRun';
 import { onEmptyDir, quorumLostInputs } from './quorumLostInputs';
+import { withCopy } from './withCopy';
 import { withSnapshots } from './withSnapshots';
 
 type Kind = RepairRequest['repair'];
@@ -83,8 +84,11 @@ const CASES: Record<Kind, Array<[AppInputs, object?]>> = {
   'snapshot-volumes': [[web()]],
   'delete-snapshot': [[web(), { snapshot: 'first' }]],
   'restore-volumes': [[web(), { snapshot: 'first' }]],
+  'copy-snapshot': [[web(), { snapshot: 'first' }]],
+  'delete-copy': [[withCopy(web())]],
   'form-cluster': [[expectCorrected]],
   finish: [[{ ...consul(), rescuePods: ['consul-persistent-rescue'] }]],
+  'set-schedule': [[web(), { schedule: '6h' }]],
   update: [[created(), { settings: {} }]],
   upgrade: [[consul(), { image: '1.22.9' }]],
   'renew-certificate': [[created()]],

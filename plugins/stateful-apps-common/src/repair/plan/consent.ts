@@ -17,8 +17,8 @@ export function typedConsent(
 ): 'name' | 'reason' | 'none' {
   // The risks of a waiting plan are not known yet.
   if (loss || risks?.length || wait) return 'name';
-  // A snapshot changes no pod and no data.
-  if (repair === 'snapshot-volumes') return 'none';
+  // These change no pod and no data.
+  if (repair === 'snapshot-volumes' || repair === 'set-schedule') return 'none';
   // Notes state outages, failovers and cleared files.
   return notes?.length ? 'name' : 'reason';
 }

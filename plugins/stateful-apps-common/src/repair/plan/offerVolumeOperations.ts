@@ -39,6 +39,7 @@ function restores(snapshot: string, ordinals: number[]): RepairRequest[] {
 }
 
 function snapshotOperations({
+  kind,
   snapshots,
   identities,
   leftoverClaims,
@@ -46,21 +47,22 @@ function snapshotOperations({
   const { items = [], unavailable, notRestored } = snapshots ?? {};
   const ordinals = snapshotOrdinals(identities, leftoverClaims);
   const offers: RepairRequest[] = [];
-  if (snapshots && !unavailable && !notRestored && ordinals.length > 0) {
+  if (snapshots && !unavailable && kind !== 'consul' && ordinals.length > 0) {
     offers.push({ repair: 'snapshot-volumes' });
     for (const ordinal of ordinals.length > 1 ? ordinals : [])
       offers.push({ repair: 'snapshot-volumes', ordinal });
   }
+  if (snapshots?.copy && snapshots.copy.state !== 'deleting')
+    offers.push({ repair: 'delete-copy' });
   for (const own of groupBy(items, setNameOf)) {
     const snapshot = setNameOf(own[0]);
     const covered = [
-      ...new Set(
-        own.flatMap(it =>
-          !notRestored && it.state === 'ready' ? it.ordinal : [],
-        ),
-      ),
+      ...new Set(own.flatMap(it => (it.state === 'ready' ? it.ordinal : []))),
     ].sort((a, b) => a - b);
-    if (covered.length > 0) offers.push(...restores(snapshot, covered));
+    for (const ordinal of kind === 'consul' ? [] : covered)
+      offers.push({ repair: 'copy-snapshot', snapshot, ordinal });
+    if (covered.length > 0 && !notRestored)
+      offers.push(...restores(snapshot, covered));
     if (own.some(it => it.set && it.state !== 'deleting'))
       offers.push({ repair: 'delete-snapshot', snapshot });
   }

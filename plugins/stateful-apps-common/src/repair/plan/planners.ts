@@ -15,7 +15,12 @@ import {
   renewCertificatePlanner,
   updatePlanner,
 } from '../operations/settings/createdApp';
+import { setSchedulePlanner } from '../operations/settings/setSchedule';
 import { upgradePlanner } from '../operations/settings/upgrade';
+import {
+  copySnapshotPlanner,
+  deleteCopyPlanner,
+} from '../operations/snapshots/copySnapshot';
 import { restoreVolumesPlanner } from '../operations/snapshots/restoreVolumes';
 import {
   deleteSnapshotPlanner,
@@ -47,8 +52,11 @@ export const PLANNERS: { readonly [K in OperationKind]: Planner<K> } = {
   'snapshot-volumes': snapshotVolumesPlanner,
   'delete-snapshot': deleteSnapshotPlanner,
   'restore-volumes': restoreVolumesPlanner,
+  'copy-snapshot': copySnapshotPlanner,
+  'delete-copy': deleteCopyPlanner,
   'form-cluster': formClusterPlanner,
   finish: finishPlanner,
+  'set-schedule': setSchedulePlanner,
   update: updatePlanner,
   upgrade: upgradePlanner,
   'renew-certificate': renewCertificatePlanner,

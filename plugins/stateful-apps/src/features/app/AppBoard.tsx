@@ -34,6 +34,7 @@ import { useText } from '../../hooks/useText';
 import { lastKnown } from '../../model/appearance';
 import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
+import { ProtectionLine } from '../protection/ProtectionLine';
 import { RunPanel } from '../repair/lazyPanels';
 import { OpenRepair } from '../repair/OpenRepair';
 import { RepairMenu, RepairOffers } from '../repair/RepairMenu';
@@ -266,6 +267,11 @@ function AppBoardBody(
         />
       </Headline>
       <OpenRepair view={view} repairs={repairs} />
+      <ProtectionLine
+        app={{ ...view.ref, source: view.set.source }}
+        protection={view.protection}
+        isOutdated={props.isOutdated}
+      />
       <Description view={view} />
       <Siblings view={view} />
       <Notices notices={noticesModel(view, t)} />

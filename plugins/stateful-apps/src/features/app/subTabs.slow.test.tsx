@@ -117,26 +117,41 @@ describe('sub-tabs', () => {
 });
 
 describe('the fleet page', () => {
-  it('sorts by a column and keeps the focus there, and filters by risk', async () => {
-    const { backend } = show([consulView(3)], '/', <Fleet />);
+  it('sorts by a column and keeps the focus there, and filters by protection', async () => {
+    const { backend } = show(
+      [
+        consulView(3, {
+          protection: { state: 'unprotected', reason: 'No schedule.' },
+        }),
+      ],
+      '/',
+      <Fleet />,
+    );
     const asked = () => Object.fromEntries(backend.listsAsked.at(-1));
-    const header = await screen.findByRole('button', { name: 'Backup' });
+    const header = await screen.findByRole('button', { name: 'Protection' });
+    expect(screen.getByTitle('No schedule.')).toHaveTextContent('Unprotected');
+    expect(
+      screen.getByRole('button', { name: /^Set a schedule/ }),
+    ).toBeVisible();
     await userEvent.click(header);
     await screen.findByRole('table', { busy: false });
-    expect(asked()).toEqual({ sort: 'backup', limit: '50' });
+    expect(asked()).toEqual({ sort: 'protection', limit: '50' });
     expect(header).toHaveFocus();
     await userEvent.click(header);
     expect(header.closest('th')).toHaveAttribute('aria-sort', 'descending');
     await userEvent.click(screen.getByRole('button', { name: 'Filters' }));
-    await userEvent.click(screen.getByLabelText('Data at risk'));
-    await userEvent.click(screen.getByLabelText('No recent backup'));
+    await userEvent.click(
+      screen.getByRole('button', { name: 'Protection any' }),
+    );
+    await userEvent.click(
+      screen.getByRole('option', { name: 'Not protected' }),
+    );
     await screen.findByRole('table', { busy: false });
-    expect(asked()).toEqual({
-      sort: 'backup',
-      order: 'desc',
-      singleCopy: 'true',
-      noRecentBackup: 'true',
-      limit: '50',
-    });
+    expect(asked()).toMatchObject({ sort: 'protection', order: 'desc' });
+    expect(backend.listsAsked.at(-1).getAll('protection')).toEqual([
+      'failing',
+      'unprotected',
+      'unknown',
+    ]);
   });
 });

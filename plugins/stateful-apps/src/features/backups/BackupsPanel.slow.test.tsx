@@ -117,7 +117,6 @@ describe('BackupsPanel', () => {
     await screen.findByText('The latest backup failed. The store is full.');
     expect(panel).toHaveTextContent('The directory is not shared.');
     expect(panel).toHaveTextContent('1h (from the annotation)');
-    expect(panel).not.toHaveTextContent('Set a schedule');
     expect(panel).toHaveTextContent('2 backups, 4.5 KiB');
     expect(panel).toHaveTextContent('2 attempts, 1 failed.');
     await user.click(screen.getByText('Show the attempts'));
@@ -127,7 +126,7 @@ describe('BackupsPanel', () => {
     await expectNoViolations(panel);
   });
 
-  it('shows a missing store, and offers a schedule that is off', async () => {
+  it('shows a missing store', async () => {
     Object.assign(backups.view, {
       status: { state: 'failed', lastAt },
       schedule: { text: 'off', source: 'config' },
@@ -136,7 +135,6 @@ describe('BackupsPanel', () => {
     const panel = show();
     await screen.findByText('No store is set.');
     expect(panel).not.toHaveTextContent('The latest backup failed');
-    expect(panel).toHaveTextContent('Set a schedule');
   });
 
   it('says when the age of an upload is unknown', async () => {

@@ -7,7 +7,6 @@ import {
   BackupsView,
   BackupView,
 } from '@stateful-apps/backstage-plugin-common';
-import { parseBackupSchedule } from '@stateful-apps/backstage-plugin-common/internal';
 import { useContext, useState } from 'react';
 import { errorMessage } from '../../api/errors';
 import { Button } from '../../components/Button';
@@ -21,7 +20,6 @@ import { BackupTable } from './BackupTable';
 import { BackupToolbar } from './BackupToolbar';
 import { CompareDialog } from './CompareDialog';
 import { MissingData } from './MissingData';
-import { SetSchedule } from './SetSchedule';
 import { useBackupActions } from './useBackupActions';
 import { useBackups } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
@@ -93,9 +91,6 @@ function EnabledBackups(props: {
       />
       <Problems backups={backups} />
       <Facts backups={backups} />
-      {parseBackupSchedule(backups.schedule?.text ?? 'off').type === 'off' && (
-        <SetSchedule app={{ ...view.ref, source: view.set.source }} />
-      )}
       <BackupToolbar app={view.ref} backups={backups} actions={actions} />
       {actions.error && (
         <Alert className={shared.alert} severity="error">

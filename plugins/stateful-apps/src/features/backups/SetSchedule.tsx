@@ -1,48 +1,28 @@
-import {
-  AdviceSource,
-  ANNOTATION_BACKUP_SCHEDULE,
-  AppRef,
-} from '@stateful-apps/backstage-plugin-common';
-import { annotateCommand } from '@stateful-apps/backstage-plugin-common/internal';
-import { useContext } from 'react';
-import { Collapsible } from '../../components/Collapsible';
-import { CopyBlock } from '../../components/Copy';
+import { AdviceSource, AppRef } from '@stateful-apps/backstage-plugin-common';
+import { lazy, Suspense, useState } from 'react';
+import { Button } from '../../components/Button';
 import { useText } from '../../hooks/useText';
-import { NextButtons } from '../repair/OfferButtons';
-import { RepairOffers } from '../repair/RepairMenu';
 
-const SCHEDULE = '1h';
+const ScheduleDialog = lazy(() =>
+  import('./ScheduleDialog').then(it => ({ default: it.ScheduleDialog })),
+);
 
-/** Opens Change settings for a created app, and shows the command for any other. */
-export function SetSchedule({
-  app,
-}: {
+/** A button that opens the schedule dialog. It requires no loaded app, so a list's row can show it. */
+export function SetSchedule(props: {
   app: AppRef & { source?: AdviceSource };
 }) {
   const t = useText();
-  const { requests } = useContext(RepairOffers);
-  const label = t('backups.setSchedule.show');
+  const [isOpen, setOpen] = useState(false);
   return (
     <div>
-      {requests.some(it => it.repair === 'update') ? (
-        <NextButtons
-          requests={[
-            { repair: 'update', settings: { backupSchedule: SCHEDULE } },
-          ]}
-          labelOf={() => label}
-        />
-      ) : (
-        <Collapsible show={label} hide={t('backups.setSchedule.hide')}>
-          <CopyBlock
-            title={t('backups.setSchedule.title')}
-            copyLabel={t('backups.setSchedule.copy')}
-            text={annotateCommand(
-              app,
-              `${ANNOTATION_BACKUP_SCHEDULE}=${SCHEDULE}`,
-            )}
-          />
-        </Collapsible>
-      )}
+      <Button size="small" color="primary" onClick={() => setOpen(true)}>
+        {t('repair.schedule.open')}
+      </Button>
+      <Suspense>
+        {isOpen && (
+          <ScheduleDialog app={props.app} onClose={() => setOpen(false)} />
+        )}
+      </Suspense>
     </div>
   );
 }

@@ -38,6 +38,8 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   recommendations: it => it.details?.recommendations,
   owners: it => it.owners,
   entities: it => it.entityRefs,
+  protection: it => it.protection?.state,
+  protectionReason: it => it.protection?.reason,
 };
 
 /** A spreadsheet runs a cell that starts like a formula, even a quoted one. Some locales also start a cell at a semicolon. */

@@ -90,11 +90,11 @@ describe('Fleet', () => {
   );
 
   it('shows the filters of a URL, also after the last one is cleared', async () => {
-    const { container } = show({}, '/stateful-apps?dataAtRisk=true');
+    const { container } = show({}, '/stateful-apps?mine=true');
     await table();
     expect(screen.getByText('Filters (1)')).toBeVisible();
     await expectNoViolations(container);
-    const filter = screen.getByLabelText('Data at risk');
+    const filter = screen.getByLabelText('My apps');
     expect(filter).toBeChecked();
     await userEvent.click(filter);
     await table();

@@ -15,20 +15,24 @@ import {
   AppSummary,
   ClusterStatusView,
   parseAppId,
+  PROTECTION_STATES,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  ADVICE_REASONS,
-  APP_SORT_KEYS,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { ADVICE_REASONS } from '@stateful-apps/backstage-plugin-common/internal';
 import { useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
 import { TextButton } from '../../components/TextButton';
 import { toneColor } from '../../components/useToneStyles';
 import { useTypedValue } from '../../hooks/useTypedValue';
 import { useText } from '../../hooks/useText';
+import { NOT_PROTECTED } from '../protection/ProtectionLine';
 import { FilterSelect, TextFilter } from './filters';
 import { columnLabel } from './model';
-import { APP_KINDS, FleetFilters } from './useFleetFilters';
+import {
+  APP_KINDS,
+  FleetFilters,
+  parseProtection,
+  SORT_KEYS,
+} from './useFleetFilters';
 
 const useStyles = makeStyles(
   theme => ({
@@ -44,11 +48,7 @@ const useStyles = makeStyles(
       gap: 'inherit',
       width: '100%',
     },
-    risks: {
-      display: 'flex',
-      flexWrap: 'wrap',
-      marginLeft: theme.spacing(0.5),
-    },
+    mine: { marginLeft: 0 },
     search: {
       flex: '1 1 180px',
       maxWidth: 480,
@@ -169,10 +169,28 @@ export function FleetFilterBar(props: {
             }
           />
           <FilterSelect
+            id="stateful-apps-protection"
+            label={columnLabel('protection', t)}
+            value={filters.protection?.join()}
+            options={[
+              {
+                value: NOT_PROTECTED.join(),
+                label: t('fleet.protection.notProtected'),
+              },
+              ...PROTECTION_STATES.map(value => ({
+                value,
+                label: t(`fleet.protection.${value}`),
+              })),
+            ]}
+            onChange={value => onChange({ protection: parseProtection(value) })}
+          />
+          <FilterSelect
             id="stateful-apps-recommendation"
             label={t('fleet.recommendation')}
             value={filters.recommendation}
-            options={ADVICE_REASONS.filter(it => it !== 'ManagedBySource')
+            options={ADVICE_REASONS.filter(
+              it => it !== 'ManagedBySource' && it !== 'SingleCopy',
+            )
               .sort()
               .map(value => ({ value, label: value }))}
             onChange={value =>
@@ -184,7 +202,7 @@ export function FleetFilterBar(props: {
             label={t('fleet.sortBy')}
             defaultLabel={columnLabel('state', t)}
             value={filters.sort === 'state' ? undefined : filters.sort}
-            options={APP_SORT_KEYS.filter(it => it !== 'state').map(value => ({
+            options={SORT_KEYS.filter(it => it !== 'state').map(value => ({
               value,
               label: columnLabel(value, t),
             }))}
@@ -195,34 +213,19 @@ export function FleetFilterBar(props: {
               })
             }
           />
-          <div className={classes.risks}>
-            {(
-              [
-                ['mine', 'mine'],
-                ['singleCopy', 'dataAtRisk'],
-                ['unknownCopies', 'unknownCopies'],
-                ['noRecentBackup', 'noRecentBackup'],
-              ] as const
-            ).map(([name, text]) => (
-              <FormControlLabel
-                key={name}
-                title={t(`fleet.${text}Help`)}
-                label={
-                  <Typography variant="body2">{t(`fleet.${text}`)}</Typography>
-                }
-                control={
-                  <Checkbox
-                    size="small"
-                    color="primary"
-                    checked={filters[name] ?? false}
-                    onChange={(_event, checked) =>
-                      onChange({ [name]: checked })
-                    }
-                  />
-                }
+          <FormControlLabel
+            className={classes.mine}
+            title={t('fleet.mineHelp')}
+            label={<Typography variant="body2">{t('fleet.mine')}</Typography>}
+            control={
+              <Checkbox
+                size="small"
+                color="primary"
+                checked={filters.mine ?? false}
+                onChange={(_event, mine) => onChange({ mine })}
               />
-            ))}
-          </div>
+            }
+          />
         </div>
       )}
     </div>

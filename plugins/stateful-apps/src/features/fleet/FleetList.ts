@@ -134,13 +134,13 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
   }
 
   /** Streamed rows that belong in the list but are missing from it. */
-  #awaitedIn({ items, nextCursor, asOf }: FleetData): AppSummary[] | undefined {
+  #awaitedIn({ items, nextCursor }: FleetData): AppSummary[] | undefined {
     // A row that sorts after the last row may be on a page that is not loaded.
     const last = nextCursor ? items.at(-1) : undefined;
     const awaited = this.#streamed
       .beyond(items)
       .filter(row => !last || fleetOrder(this.#query)(row, last) < 0)
-      .filter(row => matchesFleetQuery(row, this.#query, Date.parse(asOf)));
+      .filter(row => matchesFleetQuery(row, this.#query));
     return awaited.length > 0 ? awaited : undefined;
   }
 
@@ -161,16 +161,11 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     return { ...first, items, nextCursor: cursor };
   }
 
-  /** Drops the rows that no longer match the filters on state, storage and backups. */
+  /** Drops the rows that no longer match the filters on state and protection. */
   #matching(data: FleetData): FleetData {
-    const { state, singleCopy, unknownCopies, noRecentBackup } = this.#query;
-    const now = Date.parse(data.asOf);
+    const { state, protection } = this.#query;
     const items = data.items.filter(item =>
-      matchesFleetQuery(
-        item,
-        { state, singleCopy, unknownCopies, noRecentBackup },
-        now,
-      ),
+      matchesFleetQuery(item, { state, protection }),
     );
     const total = data.total - (data.items.length - items.length);
     return { ...data, items, total };

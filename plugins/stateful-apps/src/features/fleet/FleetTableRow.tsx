@@ -14,7 +14,7 @@ import { OUTDATED } from '../../components/useIsOutdated';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { ENTITY_TAB_PATH } from '../../routes';
-import { BackupAge } from '../backups/BackupAge';
+import { ProtectionLine } from '../protection/ProtectionLine';
 import { FleetRow } from './model';
 
 const useStyles = makeStyles(
@@ -39,7 +39,6 @@ const useStyles = makeStyles(
       '-webkit-line-clamp': 3,
       overflow: 'hidden',
     },
-    none: { color: toneColor('quiet', theme) },
   }),
   { name: 'StatefulAppsFleetRow' },
 );
@@ -132,26 +131,17 @@ export function FleetTableRow(props: {
         </div>
       </td>
       <td>
-        {row.backup && <BackupAge status={row.backup} />}
-        {row.snapshotAt && <SnapshotAge at={row.snapshotAt} />}
-        {!row.backup && !row.snapshotAt && (
-          <span className={classes.none}>{row.noBackup}</span>
-        )}
+        <ProtectionLine
+          isCell
+          app={parseAppId(row.key)}
+          protection={row.protection}
+          isOutdated={props.isOutdated}
+        />
       </td>
       <td>
         <Owners owners={row.owners} />
       </td>
       {extra && <td>{extra === 'changed' ? changed : row[extra]}</td>}
     </tr>
-  );
-}
-
-function SnapshotAge({ at }: { at: string }) {
-  const t = useText();
-  return (
-    <div>
-      <div>{t('volumes.snapshots.fleet')}</div>
-      <Age instant={at} />
-    </div>
   );
 }

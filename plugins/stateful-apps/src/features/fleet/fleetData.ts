@@ -5,10 +5,6 @@ import {
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  hasNoRecentBackup,
-  isDataAtRisk,
-} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppListQuery } from '../../api';
 
 /** The list as it is shown. */
@@ -81,7 +77,6 @@ export function applyFleetChanges(
 export function matchesFleetQuery(
   row: AppSummary,
   query: AppListQuery,
-  now: number,
 ): boolean {
   // A streamed row has no owners, nodes or recommendations.
   if (query.owner || query.mine || query.node || query.recommendation)
@@ -98,10 +93,7 @@ export function matchesFleetQuery(
     (query.namespace ?? namespace) === namespace &&
     (query.kind ?? kind) === kind &&
     (query.state ?? state) === state &&
-    (!query.dataAtRisk || isDataAtRisk(row)) &&
-    (!query.unknownCopies || row.hasUnknownCopies === true) &&
-    (!query.singleCopy || row.hasSingleCopy === true) &&
-    (!query.noRecentBackup || hasNoRecentBackup(row, now)) &&
+    (query.protection?.includes(row.protection?.state ?? 'unknown') ?? true) &&
     isFound
   );
 }

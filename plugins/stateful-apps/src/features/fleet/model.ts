@@ -1,8 +1,8 @@
 import {
   AppSortKey,
   AppSummary,
-  BackupStatus,
   parseAppId,
+  Protection,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appAppearance,
@@ -15,7 +15,7 @@ import { Translate } from '../../translations/Translate';
 import { NEARLY_FULL } from '../board/model/usage';
 
 /** A column of the fleet page. */
-export type FleetColumn = AppSortKey | 'owner';
+export type FleetColumn = Exclude<AppSortKey, 'backup'> | 'owner';
 
 /** The header of a column. */
 export function columnLabel(column: FleetColumn, t: Translate): string {
@@ -51,10 +51,7 @@ export interface FleetRow {
   changedAt?: string;
   /** Since when an app that is not healthy has had its status. */
   since?: string;
-  backup?: BackupStatus;
-  /** Shown if there is no `backup`. */
-  noBackup: string;
-  snapshotAt?: string;
+  protection?: Protection;
 }
 
 /** The row of an app. */
@@ -98,15 +95,6 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
       .join('/'),
     owners: summary.owners,
     changedAt: summary.changedAt,
-    backup: summary.backup,
-    snapshotAt: summary.snapshotAt,
-    noBackup:
-      kind === 'consul'
-        ? t('fleet.noBackups')
-        : t(
-            (summary.hasSingleCopy && 'fleet.noneKnown') ||
-              (summary.hasUnknownCopies && 'fleet.unknownCopies') ||
-              'fleet.notChanged',
-          ),
+    protection: summary.protection,
   };
 }

@@ -2,6 +2,7 @@ import {
   AppKindName,
   HEALTH_STATES,
   HealthState,
+  PROTECTION_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   ADVICE_REASONS,
@@ -22,9 +23,7 @@ export type FleetFilters = Pick<
   | 'owner'
   | 'mine'
   | 'node'
-  | 'singleCopy'
-  | 'unknownCopies'
-  | 'noRecentBackup'
+  | 'protection'
   | 'recommendation'
   | 'sort'
   | 'order'
@@ -33,9 +32,19 @@ export type FleetFilters = Pick<
 /** The kinds that can be chosen. */
 export const APP_KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 
+/** The columns that the page sorts by. */
+export const SORT_KEYS = APP_SORT_KEYS.filter(it => it !== 'backup');
+
+/** The states in a comma-separated list, unless it has an unknown one. */
+export function parseProtection(text = ''): FleetFilters['protection'] {
+  const names = new Set(text.split(','));
+  const states = PROTECTION_STATES.filter(it => names.has(it));
+  return states.length === names.size ? states : undefined;
+}
+
 /** A value in the URL that a filter does not know. */
 export interface UnknownFilter {
-  name: 'recommendation' | 'kind' | 'state' | 'sort' | 'order';
+  name: 'recommendation' | 'protection' | 'kind' | 'state' | 'sort' | 'order';
   value: string;
 }
 
@@ -60,13 +69,11 @@ export function useFleetFilters(): [
       owner: parameters.get('owner') || undefined,
       mine: parameters.get('mine') === 'true' || undefined,
       node: parameters.get('node') || undefined,
-      unknownCopies: parameters.get('unknownCopies') === 'true' || undefined,
-      singleCopy: parameters.get('dataAtRisk') === 'true' || undefined,
-      noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
+      protection: parseProtection(parameters.get('protection') ?? ''),
       recommendation: ADVICE_REASONS.find(
         it => it === parameters.get('recommendation'),
       ),
-      sort: APP_SORT_KEYS.find(key => key === parameters.get('sort')),
+      sort: SORT_KEYS.find(key => key === parameters.get('sort')),
       order: (['asc', 'desc'] as const).find(
         order => order === parameters.get('order'),
       ),
@@ -77,9 +84,7 @@ export function useFleetFilters(): [
     setParameters(
       previous => {
         const next = new URLSearchParams(previous);
-        for (const [key, value] of Object.entries(change)) {
-          // The page's URL is named after the checkbox, and people have bookmarked it.
-          const name = key === 'singleCopy' ? 'dataAtRisk' : key;
+        for (const [name, value] of Object.entries(change)) {
           if (value) next.set(name, String(value));
           else next.delete(name);
         }
@@ -88,7 +93,7 @@ export function useFleetFilters(): [
       { replace: true },
     );
   const unknown = (
-    ['kind', 'state', 'recommendation', 'sort', 'order'] as const
+    ['kind', 'state', 'protection', 'recommendation', 'sort', 'order'] as const
   ).flatMap(name => {
     const value = parameters.get(name);
     return value && !filters[name] ? [{ name, value }] : [];

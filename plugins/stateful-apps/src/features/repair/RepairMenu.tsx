@@ -27,6 +27,7 @@ export function RepairMenu(props: { name: string; ordinal?: number }) {
     request =>
       // There can be many leftover PVCs and snapshots, so the Volumes sub-tab offers their operations.
       request.repair !== 'delete-claim' &&
+      request.repair !== 'delete-copy' &&
       !('snapshot' in request) &&
       ('ordinal' in request ? request.ordinal : undefined) === props.ordinal,
   );

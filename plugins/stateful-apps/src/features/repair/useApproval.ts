@@ -48,7 +48,7 @@ export interface Approval extends ConsentState {
 
 /** Collects the approval of a plan. */
 export function useConsent(
-  { ref }: AppView,
+  { ref }: Pick<AppView, 'ref'>,
   request: RepairRequest,
   { plan }: DisplayedPlan,
 ): ConsentState {
@@ -60,12 +60,20 @@ export function useConsent(
   const draft: ConsentDraft = {
     ...typed,
     ...(asks !== 'name' && { name: ref.name }),
-    ...(asks === 'none' && { reason: t('repair.snapshot.reason') }),
+    ...(asks === 'none' && {
+      reason: t(
+        request.repair === 'set-schedule'
+          ? 'repair.schedule.reason'
+          : 'repair.snapshot.reason',
+      ),
+    }),
   };
   const isExpired = useNow(
     now =>
       plan !== undefined &&
       !plan.wait &&
+      // Its dialog always has a fresh plan, and may not know the server's clock.
+      request.repair !== 'set-schedule' &&
       Date.parse(plan.expiresAt) <= now + ahead,
   );
   const missing = plan?.wait
@@ -97,7 +105,7 @@ export function useConsent(
 
 /** Collects the approval of a plan, and starts the repair. */
 export function useApproval(
-  view: AppView,
+  view: Pick<AppView, 'ref'>,
   request: RepairRequest,
   displayed: DisplayedPlan,
   onApproved: (run: RepairRun) => void,

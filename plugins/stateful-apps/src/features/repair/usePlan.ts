@@ -69,7 +69,7 @@ const DUE_REFRESH_MS = 2_000;
  * depend on elapsed time.
  */
 export function useRepairPlan(
-  { ref, revision }: AppView,
+  { ref, revision }: Pick<AppView, 'ref' | 'revision'>,
   request: RepairRequest,
 ): QueryResult<RepairPlanView> & { refresh: () => void } {
   const ahead = useContext(ServerClock);

@@ -30,7 +30,7 @@ const fetchRepairs = (api: StatefulAppsApi, app: AppView['ref']) =>
 export function useRepairs({
   ref,
   timeline = 0,
-}: AppView): QueryResult<RepairsView> {
+}: Pick<AppView, 'ref' | 'timeline'>): QueryResult<RepairsView> {
   const answer = useAppQuery(ref, timeline, fetchRepairs);
   const { value, isLoading, retry } = answer;
   const isRunning = runningRepair(value) !== undefined;

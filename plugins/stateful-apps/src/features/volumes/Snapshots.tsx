@@ -52,6 +52,14 @@ function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
   return (
     <>
       {restore(t('volumes.snapshots.restore'), ordinal)}
+      <OfferButtons
+        label={t('volumes.snapshots.copy')}
+        matches={it =>
+          it.repair === 'copy-snapshot' &&
+          it.snapshot === set &&
+          it.ordinal === ordinal
+        }
+      />
       {props.isFirst && restore(t('volumes.snapshots.restoreAll'))}
       {props.isFirst && (
         <OfferButtons

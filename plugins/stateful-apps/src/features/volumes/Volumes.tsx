@@ -11,6 +11,7 @@ import { Fact } from '../../model/Fact';
 import { OfferButtons } from '../repair/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 import { retentionFacts, VolumeRow, volumeRows } from './model';
+import { SnapshotCopy } from './SnapshotCopy';
 import { ReplacedVolumes, Snapshots } from './Snapshots';
 
 /** PVCs of ordinals that no longer exist. */
@@ -85,6 +86,7 @@ export function Volumes({ view }: { view: AppView }) {
           <Retention facts={retention} asOf={view.asOf} />
         )}
       </Section>
+      <SnapshotCopy view={view} />
       <Snapshots view={view} />
       <ReplacedVolumes
         claims={view.leftoverClaims.filter(it => it.replacedIn)}

@@ -1,5 +1,6 @@
 import {
-  assessWithClock,
+  assessApp,
+  COPY_KEYS,
   planRepair,
   withOperation,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -12,6 +13,7 @@ import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { formatTime } from '../../model/format';
 import { AppBoard } from '../app/AppBoard';
 import { DeletedSets } from './DeletedSets';
 
@@ -28,7 +30,7 @@ describe('volume operations', () => {
     for (const each of inputs.persistentVolumes) each.source = 'csi';
     change?.(inputs);
     const backend = new FakeBackend([
-      withOperation(assessWithClock(inputs, 1), {}),
+      withOperation({ view: assessApp(inputs, 1), inputs }, {}),
     ]);
     const plan = planRepair(inputs, { repair: 'expand-volumes', size: '2Gi' })!;
     backend.repairPlan = { ...plan, id: 'plan', asOf: inputs.now };
@@ -63,6 +65,41 @@ describe('volume operations', () => {
     expect(
       await screen.findByText('Rescue the data of PVC www-web-1…'),
     ).toBeVisible();
+  });
+
+  it('opens the copy of one replica', async () => {
+    const backend = show('/?tab=volumes', withSnapshots);
+    await user.click(
+      await screen.findByLabelText('Restore first of web-1 into a copy'),
+    );
+    await waitFor(() =>
+      expect(backend.plansAsked).toContain(
+        '?repair=copy-snapshot&snapshot=first&ordinal=1',
+      ),
+    );
+  });
+
+  it('shows how to enter a copy and when it expires, and opens its deletion', async () => {
+    const expiresAt = '2030-01-02T03:04:05.000Z';
+    const backend = show('/?tab=volumes', inputs => {
+      withSnapshots(inputs).snapshots!.copyClaims = [
+        {
+          ...inputs.claims[0],
+          creationTimestamp: '2030-01-01T03:04:05Z',
+          annotations: { [COPY_KEYS.snapshot]: 'first' },
+        },
+      ];
+    });
+    expect(await screen.findByText(/exec -it web-copy -- sh$/)).toBeVisible();
+    expect(
+      screen.getByText(/^Pod web-copy has the data of web-0/),
+    ).toHaveTextContent(
+      `It expires at ${formatTime(expiresAt).replace(/\s/g, ' ')}`,
+    );
+    await user.click(await screen.findByLabelText('Delete the copy'));
+    await waitFor(() =>
+      expect(backend.plansAsked).toContain('?repair=delete-copy'),
+    );
   });
 
   it('lists the snapshots, and opens the restore of one replica', async () => {

@@ -108,4 +108,16 @@ VolumeAttachmentStatus
   detachError VolumeError
 VolumeError
   errorCode int32, message string, time time
+VolumeSnapshot
+  apiVersion string, kind string, metadata ObjectMeta~, spec VolumeSnapshotSpec~,
+  status VolumeSnapshotStatus
+VolumeSnapshotClass
+  apiVersion string, deletionPolicy string, driver string, kind string,
+  metadata ObjectMeta~, parameters {string}
+VolumeSnapshotSource
+  persistentVolumeClaimName string, volumeSnapshotContentName string
+VolumeSnapshotSpec
+  source VolumeSnapshotSource~, volumeSnapshotClassName string
+VolumeSnapshotStatus
+  creationTime time, error VolumeError, readyToUse bool, restoreSize string
 `;

@@ -13,7 +13,11 @@ import {
 import { appearsToReplicate, dataClaims } from '../../volumes/copies';
 import { podDeletionWarning } from '../../volumes/deletionCost';
 import { rebindCommand } from '../../volumes/explainClaim';
-import { isUnavailable, restoreRequest } from '../../volumes/lostData';
+import {
+  isUnavailable,
+  restoreRequest,
+  snapshotOfLostData,
+} from '../../volumes/lostData';
 import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityVerdict } from './IdentityCheck';
@@ -98,6 +102,27 @@ function snapshotToRestore({
   return usableSnapshots(context).find(it => lost.includes(it.claim ?? ''));
 }
 
+/** Adds the restore of a web server's lost page. A snapshot from after the fault lacks the page too. */
+function withPageRestore(
+  { context, slot }: IdentityCase,
+  { next, since = '' }: IdentityVerdict,
+): NextStep | undefined {
+  const [claim] = dataClaims(context, slot);
+  if (!next || !claim) return next;
+  const snapshot =
+    snapshotOfLostData(context, claim) ??
+    usableSnapshots(context).find(
+      it =>
+        it.claim === claim && Date.parse(it.takenAt ?? '') < Date.parse(since),
+    );
+  if (!snapshot) return next;
+  return operatorStep(
+    `${next.sentence} If the page was there at ${snapshot.takenAt}, you can restore VolumeSnapshot ${snapshot.name} instead.`,
+    next.command,
+    restoreRequest(context, snapshot),
+  );
+}
+
 /** Without a default StorageClass, a restore can still use another one. */
 function lacksStorageClass({ context }: IdentityCase, reason: string): boolean {
   return (
@@ -127,6 +152,8 @@ export function replicaStep(
       ? { ...step, sentence: `${step.sentence} ${next.sentence}` }
       : step;
   }
+  if (mode === 'MissingIndex' || mode === 'EmptyVolume')
+    return withPageRestore(item, verdict);
   const mayLackVolume =
     mode === 'VolumeUnavailable' || mode === 'TerminatingStuck';
   const snapshot = mayLackVolume && snapshotToRestore(item);

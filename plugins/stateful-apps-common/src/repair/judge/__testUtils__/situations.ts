@@ -26,6 +26,7 @@ function argumentsFor({ pods, probes, claims }: AppInputs, ordinal: number) {
     image: 'hashicorp/consul:2.0',
     settings: {},
     snapshot: 'first',
+    schedule: 'off',
   };
 }
 

@@ -6,15 +6,12 @@ import {
   snapshotClassFor,
   whyNeverRestored,
 } from '../../../assess/volumes/snapshots';
-import { appUidOf } from '../../../lib/appUid';
 import { listFirst } from '../../../lib/format';
 import { createCommand, shellCommand } from '../../../lib/shell';
 import {
   ClaimFacts,
   GuardResult,
   parseAsideClaim,
-  PodPin,
-  SNAPSHOT_KEYS,
   VolumeSnapshotFacts,
 } from '../../../model';
 import {
@@ -22,7 +19,6 @@ import {
   OperationResult,
   Planner,
 } from '../../facts/OperationCase';
-import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { mountedGuard, storageGuard, unreadGuard } from '../shared/claimGuards';
 import {
   knownSnapshots,
@@ -32,7 +28,9 @@ import {
   terminatingGuard,
   whyShared,
 } from './replicaClaims';
+import { claimFilledFrom } from './expiredSnapshots';
 import { noSuchSnapshot } from './restoreSources';
+import { snapshotAction } from './snapshotAction';
 
 /** Today's date, numbered if it is taken. It stays the same until the plan is approved. */
 function freeSetName(
@@ -44,29 +42,6 @@ function freeSetName(
   let name = day;
   for (let count = 2; taken.has(name); count += 1) name = `${day}-${count}`;
   return name;
-}
-
-/** Where a running container mounts each PVC. */
-function mountsToSync(
-  claims: readonly ReplicaClaim[],
-): Array<PodPin & { container: string; dataPath: string }> {
-  return claims.flatMap(({ slot: { pod }, volume: name }) => {
-    const mount = pod?.mounts.find(
-      ({ volume, container }) =>
-        volume === name &&
-        pod.containers.some(
-          it => it.name === container && it.state === 'running',
-        ),
-    );
-    return pod && mount
-      ? {
-          pod: pod.name,
-          podUid: pod.uid,
-          container: mount.container,
-          dataPath: mount.mountPath,
-        }
-      : [];
-  });
 }
 
 /** The bound PVCs of all replicas or of one, and why any that the pod template names is left out. */
@@ -119,27 +94,6 @@ function claimsToSave(
     : refuse(skipped[0] ?? `The pods of ${context.set.name} write to no PVC.`);
 }
 
-/** No template describes a PVC that the pod template names, so its snapshot does. */
-function describeClaim(claim: ClaimFacts): string {
-  const { name, namespace, uid, labels } = claim;
-  const annotations = { ...claim.copiedAnnotations, ...claim.ownerAnnotations };
-  const {
-    storageClassName,
-    accessModes,
-    volumeMode,
-    requestedBytes: storage,
-  } = claim;
-  return JSON.stringify({
-    metadata: { name, namespace, uid, labels, annotations },
-    spec: {
-      storageClassName,
-      accessModes,
-      volumeMode,
-      resources: { requests: { storage: storage?.toString() } },
-    },
-  });
-}
-
 /** Takes a VolumeSnapshot of each PVC, as one set. It changes no pod, so it also runs on a broken app. */
 function planSnapshotVolumes(
   subject: OperationCase,
@@ -176,39 +130,8 @@ function planSnapshotVolumes(
       `The name ${name} is taken. Choose another, or remove that set with delete-snapshot.`,
     );
   }
-  const isStopped = set.replicas === 0 && inputs.pods.length === 0;
-  const manifests = claims.map(({ claim, template, slot }, index) => ({
-    apiVersion: 'snapshot.storage.k8s.io/v1',
-    kind: 'VolumeSnapshot',
-    metadata: {
-      name: names[index],
-      namespace,
-      ...ownMetadata(inputs, 'copy', {
-        like: {
-          labels: { ...template?.labels, ...claim.labels },
-          annotations: template
-            ? template.annotations
-            : claim.copiedAnnotations,
-        },
-        own: {
-          annotations: {
-            [SNAPSHOT_KEYS.set]: name,
-            [SNAPSHOT_KEYS.appUid]: appUidOf(set),
-            ...(slot.pod?.revision && {
-              [SNAPSHOT_KEYS.revision]: slot.pod.revision,
-            }),
-            ...(isStopped && { [SNAPSHOT_KEYS.stopped]: 'true' }),
-            ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
-          },
-        },
-      }),
-    },
-    spec: {
-      volumeSnapshotClassName: classes[index].found?.name,
-      source: { persistentVolumeClaimName: claim.name },
-    },
-  }));
-  const sync = mountsToSync(claims);
+  const action = snapshotAction(context, claims, name);
+  const { manifests, sync } = action;
   return {
     guards: [
       storageGuard(
@@ -244,7 +167,7 @@ function planSnapshotVolumes(
         ],
         expects:
           'Each VolumeSnapshot has a creationTime, so writes can resume. It can be restored once it is ready to use. An error in its status can be transient.',
-        action: { type: 'take-snapshots', manifests, sync },
+        action,
       },
     ],
   };
@@ -271,6 +194,16 @@ function planDeleteSnapshot(
     );
   }
   const names = found.map(it => it.name);
+  const unread = unreadGuard(subject, 'persistentvolumeclaims');
+  if (unread) return unread;
+  const waiting = claimFilledFrom(context.inputs, names);
+  if (waiting) {
+    return storageGuard(
+      subject,
+      'fail',
+      `PVC ${waiting.name} is still being filled from VolumeSnapshot ${waiting.sourceSnapshot}, and would never get a volume. Wait until it is bound, or delete it first.`,
+    );
+  }
   const hasForeign = found.some(it => isForeign(context, it));
   const isLastCopy = found.some(
     it =>

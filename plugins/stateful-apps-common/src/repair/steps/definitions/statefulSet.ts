@@ -1,3 +1,4 @@
+import { ANNOTATION_BACKUP_SCHEDULE } from '../../../annotations';
 import { AssessContext } from '../../../assess/context';
 import { Effect, NEW_REVISION } from '../effects';
 import { recreatedManifest } from '../objects/manifests';
@@ -19,6 +20,7 @@ import {
   deletionOf,
   PatchRequest,
   pauseRolloutsPatch,
+  schedulePatch,
   specPatch,
   strategyPatch,
 } from '../writes/requests';
@@ -176,6 +178,18 @@ export const STATEFUL_SET_STEPS = {
     rbac: ['get statefulsets', 'patch statefulsets'],
     effects: none,
     writes: strategyWrites,
+  },
+  'set-schedule': {
+    change: 'confirmed',
+    rbac: ['patch statefulsets'],
+    effects: none,
+    writes: ({ schedule }, { context: { set } }) => [
+      {
+        request: schedulePatch(set.name, schedule),
+        toleratedBy: 'all',
+        inSource: `set the StatefulSet's annotation ${ANNOTATION_BACKUP_SCHEDULE} to "${schedule}". Otherwise a later deployment can revert it.`,
+      },
+    ],
   },
   'recreate-set': {
     change: 'observed',

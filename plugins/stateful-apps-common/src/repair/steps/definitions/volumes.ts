@@ -1,4 +1,5 @@
 import { parseQuantity } from '../../../kubernetes/parseQuantity';
+import { ephemeralClaims } from '../objects/ephemeralClaims';
 import { preparedClaim } from '../objects/manifests';
 import {
   creationOf,
@@ -148,6 +149,33 @@ export const VOLUME_STEPS = {
         hasDefaults: true,
         growth: { 'count/volumesnapshots.snapshot.storage.k8s.io': 1 },
       })),
+  },
+  'create-copy': {
+    change: 'confirmed',
+    rbac: [
+      ...OWNER_CHECK,
+      'create persistentvolumeclaims',
+      'get pods',
+      'create pods',
+      'delete pods',
+    ],
+    effects: none,
+    writes: ({ manifest }, { context }) => [
+      { request: creationOf('pods', manifest), hasDefaults: true },
+      // A quota admits the pod, and only then rejects its PVCs.
+      ...ephemeralClaims(manifest).map((claim): PlannedWrite => ({
+        request: creationOf(CLAIMS, claim),
+        hasDefaults: true,
+        growth: claimGrowth(context, claim),
+      })),
+      incidental('delete', 'pods', manifest.metadata.name),
+    ],
+  },
+  'delete-copy': {
+    change: 'confirmed',
+    rbac: ['get pods', 'delete pods'],
+    effects: none,
+    writes: ({ pod }) => [incidental('delete', 'pods', pod)],
   },
   'delete-snapshots': {
     change: 'confirmed',

@@ -1,4 +1,8 @@
-import { ANNOTATION_ACCEPTED_LOSS, LABEL_HELD } from '../../../annotations';
+import {
+  ANNOTATION_ACCEPTED_LOSS,
+  ANNOTATION_BACKUP_SCHEDULE,
+  LABEL_HELD,
+} from '../../../annotations';
 import { shellCommand } from '../../../lib/shell';
 import { DryRunRequest, SNAPSHOT_KEYS, UpdateStrategy } from '../../../model';
 import { mergePatchOf, pausePatch, RawSet } from './setChanges';
@@ -110,6 +114,11 @@ export function specPatch(
 
 export function acceptedLossPatch(set: string, at: string): PatchRequest {
   const annotations = { [ANNOTATION_ACCEPTED_LOSS]: at };
+  return patchOf('statefulsets', set, { metadata: { annotations } });
+}
+
+export function schedulePatch(set: string, schedule: string): PatchRequest {
+  const annotations = { [ANNOTATION_BACKUP_SCHEDULE]: schedule };
   return patchOf('statefulsets', set, { metadata: { annotations } });
 }
 

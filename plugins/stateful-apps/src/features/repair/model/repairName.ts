@@ -47,7 +47,8 @@ export function repairName(
         target: targetOf(request, name),
       });
     case 'restore-volumes':
-      return t('repair.name.restore-volumes', {
+    case 'copy-snapshot':
+      return t(`repair.name.${request.repair}`, {
         target: targetOf(request, name),
         snapshot: visibleText(request.snapshot),
       });

@@ -1,0 +1,154 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  COPY_KEYS,
+  COPY_POD,
+  COPY_SECONDS,
+  copyPodName,
+  harmlessProbes,
+  POD_FIELDS,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { z } from 'zod';
+import { parameterSchemas } from '../http/parameters';
+import { requireOnly } from './objectWrite';
+
+const anyObject = z.looseObject({});
+const texts = z.record(z.string(), z.string()).optional();
+const optional = (keys: readonly string[]) =>
+  Object.fromEntries(keys.map(it => [it, z.unknown().optional()]));
+const exactly = (values: object) =>
+  Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [
+      key,
+      z.custom(it => isDeepStrictEqual(it, value), "must be the plugin's own"),
+    ]),
+  );
+const oneOf = (values: unknown[], what: string) =>
+  z.string().refine(it => values.includes(it), `must be ${what}`);
+
+const labelled = z.object({
+  metadata: z.object({ labels: z.object({ [COPY_KEYS.of]: z.string() }) }),
+});
+
+const template = z.object({
+  spec: z.object({
+    template: z.object({
+      spec: z.object({ containers: z.array(z.object({ image: z.string() })) }),
+    }),
+  }),
+});
+
+/** Without a volume name, a selector or another namespace, a PVC gets only the data of its snapshot. */
+const claimTemplate = z.strictObject({
+  metadata: z.strictObject({ labels: texts, annotations: texts }),
+  spec: z.strictObject({
+    accessModes: z.array(z.string()),
+    ...optional([
+      'storageClassName',
+      'volumeAttributesClassName',
+      'volumeMode',
+    ]),
+    resources: anyObject,
+    dataSourceRef: z.strictObject({
+      apiGroup: z.literal('snapshot.storage.k8s.io'),
+      kind: z.literal('VolumeSnapshot'),
+      name: parameterSchemas.objectName,
+    }),
+  }),
+});
+
+export function isCopyPod(pod: unknown): boolean {
+  return labelled.safeParse(pod).success;
+}
+
+/**
+ * Throws `InputError` unless the pod only sleeps, in the app's image or in
+ * `copyImage`, on volumes that are filled from snapshots. It has no environment,
+ * Secret or token, and no mount that could replace its command.
+ *
+ * @returns the names of those snapshots.
+ */
+export function requireCopyOf(
+  set: unknown,
+  pod: unknown,
+  { app, copyImage }: { app: string; copyImage?: string },
+): string[] {
+  const {
+    claimTemplates = [],
+    templateVolumes = [],
+    templateMounts = [],
+  } = projectObject('statefulsets', set) ?? {};
+  const { containers = [] } =
+    template.safeParse(set).data?.spec.template.spec ?? {};
+  const { command, dns, scratch, otherVolumes, capabilities } = COPY_POD;
+  const names = [...claimTemplates, ...templateVolumes].map(it => it.name);
+  const path = oneOf(
+    [
+      ...templateMounts.map(it => it.mountPath),
+      ...names.map(it => `${otherVolumes}/${it}`),
+      scratch.mountPath,
+    ],
+    'a path of the app',
+  );
+  const container = z.strictObject({
+    name: z.string(),
+    image: oneOf(
+      [...containers.map(it => it.image), copyImage],
+      "the app's image or statefulApps.snapshots.copyImage",
+    ),
+    ...optional(['imagePullPolicy', 'resources']),
+    ...exactly({ command, ...harmlessProbes('true') }),
+    securityContext: z.strictObject({
+      ...optional(['runAsUser', 'runAsGroup', 'runAsNonRoot']),
+      ...optional(['seLinuxOptions', 'seccompProfile', 'appArmorProfile']),
+      readOnlyRootFilesystem: z.boolean().optional(),
+      allowPrivilegeEscalation: z.literal(false),
+      capabilities: z
+        .strictObject({
+          drop: z.array(z.string()).optional(),
+          add: z.array(z.enum(capabilities)),
+        })
+        .optional(),
+    }),
+    volumeMounts: z.array(
+      z.strictObject({
+        name: z.string(),
+        mountPath: path,
+        subPath: z.string().optional(),
+      }),
+    ),
+    volumeDevices: z.array(
+      z.strictObject({ name: z.string(), devicePath: path }),
+    ),
+  });
+  const volume = z.union([
+    z.strictObject({
+      name: oneOf(names, 'a volume of the app'),
+      ephemeral: z.strictObject({ volumeClaimTemplate: claimTemplate }),
+    }),
+    z.strictObject({ name: z.literal(scratch.name), emptyDir: anyObject }),
+  ]);
+  const schema = z.object({
+    metadata: z.object({
+      name: z.literal(copyPodName(app)),
+      labels: z.object({ [COPY_KEYS.of]: z.literal(app) }),
+    }),
+    spec: z.strictObject({
+      ...optional([...POD_FIELDS, 'schedulerName', 'affinity']),
+      ...exactly({
+        ...dns,
+        activeDeadlineSeconds: COPY_SECONDS,
+        automountServiceAccountToken: false,
+        enableServiceLinks: false,
+      }),
+      terminationGracePeriodSeconds: z.number(),
+      containers: z.tuple([container]),
+      volumes: z.array(volume).max(64),
+    }),
+  });
+  return requireOnly(schema, pod, 'copy').spec.volumes.flatMap(it =>
+    'ephemeral' in it
+      ? it.ephemeral.volumeClaimTemplate.spec.dataSourceRef.name
+      : [],
+  );
+}

@@ -1,0 +1,48 @@
+import { Clock, isoTime } from '../../lib/clock';
+import { isActive, nextDueAt, Schedule } from '../settings';
+import { BackupState, BackupStates, SetKey } from './BackupStates';
+
+/** A run that starts this soon after its due time keeps the rhythm. */
+const ON_TIME_MS = 10_000;
+
+/** Sets the first due time when a schedule is new or has changed. Returns the state afterwards. */
+export async function syncDueTime(
+  { states, clock }: { states: BackupStates; clock: Clock },
+  set: SetKey,
+  state: BackupState,
+  task: {
+    name: 'backup' | 'rehearsal';
+    schedule: Schedule | undefined;
+    /** If set, an interval counts from this time, and without one starts now. */
+    newestAt?: () => Promise<string | undefined>;
+  },
+): Promise<BackupState> {
+  const { name, schedule, newestAt } = task;
+  const active = isActive(schedule) ? schedule.parsed : undefined;
+  const key = active ? JSON.stringify({ ...active, warning: undefined }) : null;
+  const column = `${name}_schedule` as const;
+  if (state[column] === key) return state;
+  let dueAt = active ? nextDueAt(active, clock.now()) : null;
+  if (active?.type === 'interval' && newestAt) {
+    const newest = await newestAt();
+    const after = newest && nextDueAt(active, Date.parse(newest));
+    const now = isoTime(clock);
+    dueAt = after && after > now ? after : now;
+  }
+  await states.update(
+    set,
+    { [column]: key, [`${name}_due_at`]: dueAt },
+    { [column]: state[column] },
+  );
+  return states.get(set);
+}
+
+/** The due time after a successful run. Missed runs are not made up for. */
+export function dueAfter(
+  { parsed }: Schedule,
+  dueAt: string,
+  startedAt: string,
+): string {
+  const delay = Date.parse(startedAt) - Date.parse(dueAt);
+  return nextDueAt(parsed, Date.parse(delay <= ON_TIME_MS ? dueAt : startedAt));
+}

@@ -1,0 +1,154 @@
+import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  ClaimFacts,
+  projectObject,
+  VolumeSnapshotFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { Clock, isoTime } from '../../../lib/clock';
+
+export const CLAIMS = ['www-web-0', 'www-web-1'];
+
+/** How the storage treats a new snapshot. */
+export type Driver =
+  'works' | 'never-cuts' | 'uploads' | 'rejects' | 'rejects-one';
+
+/** An app with two replicas, whose objects a test changes directly. */
+export class SimulatedApp {
+  driver: Driver = 'works';
+  /** The source of the running restore. */
+  restoring?: string;
+  /** The UID of the PVC that each snapshot was taken from, by the snapshot's UID. */
+  readonly sources = new Map<string, string | undefined>();
+  readonly objects = withSnapshots(loadFixture('web-two-identities'));
+  readonly #template = this.objects.claims[0];
+  readonly #volume = this.objects.persistentVolumes[0];
+  /** What a broken watch still shows. */
+  #frozen?: AppInputs;
+  #count = 0;
+
+  constructor(
+    private readonly clock: Clock,
+    cluster = 'one',
+    namespace = 'course',
+  ) {
+    this.objects.ref = { cluster, namespace, name: 'web' };
+    this.objects.snapshots!.items = [];
+    this.objects.statefulSet.firstUid = `${namespace}-web`;
+  }
+
+  get snapshots(): VolumeSnapshotFacts[] {
+    return this.objects.snapshots!.items;
+  }
+
+  get schedule(): string | undefined {
+    return this.objects.statefulSet.annotations[ANNOTATION_BACKUP_SCHEDULE];
+  }
+
+  set schedule(text: string) {
+    this.objects.statefulSet.annotations = {
+      [ANNOTATION_BACKUP_SCHEDULE]: text,
+    };
+  }
+
+  get isStale(): boolean {
+    return this.#frozen !== undefined;
+  }
+
+  set isStale(isStale: boolean) {
+    if (!isStale) this.#frozen = undefined;
+    else if (!this.#frozen) {
+      this.#frozen = structuredClone(this.objects);
+      for (const each of this.#frozen.freshness) each.state = 'stale';
+    }
+  }
+
+  inputs(): AppInputs {
+    const seen = this.#frozen ?? this.objects;
+    return {
+      ...seen,
+      statefulSet: { ...seen.statefulSet },
+      now: isoTime(this.clock),
+    };
+  }
+
+  claim(name: string): ClaimFacts | undefined {
+    return this.objects.claims.find(it => it.name === name);
+  }
+
+  loseClaim(name: string): void {
+    this.objects.claims = this.objects.claims.filter(it => it.name !== name);
+  }
+
+  /** Gives a PVC a new volume, which is empty unless it is restored. */
+  replaceClaim(name: string, { isRestored = false } = {}): void {
+    const uid = this.#newUid();
+    const volumeName = `pvc-${uid}`;
+    this.loseClaim(name);
+    this.objects.persistentVolumes.push({ ...this.#volume, name: volumeName });
+    this.objects.claims.push({
+      ...this.#template,
+      name,
+      uid,
+      volumeName,
+      creationTimestamp: isoTime(this.clock),
+      ...(isRestored && { hasDataSource: true }),
+    });
+  }
+
+  /** Adds a Pending PVC that waits for a snapshot, or removes it. */
+  awaitSnapshot(sourceSnapshot: string | undefined): void {
+    this.objects.snapshots!.pendingClaims = sourceSnapshot
+      ? [{ ...this.#template, name: 'copy', phase: 'Pending', sourceSnapshot }]
+      : [];
+  }
+
+  /** An operation keeps the app's first UID. Any other new StatefulSet is a new app. */
+  recreate({ byOperation }: { byOperation: boolean }): void {
+    const { statefulSet } = this.objects;
+    statefulSet.uid = this.#newUid();
+    if (!byOperation) statefulSet.firstUid = statefulSet.uid;
+  }
+
+  create(manifest: any, driver = this.driver): void {
+    const claim = manifest.spec.source.persistentVolumeClaimName;
+    if (
+      driver === 'rejects' ||
+      (driver === 'rejects-one' && claim === CLAIMS[0])
+    )
+      throw new Error('exceeded quota');
+    if (this.snapshots.some(it => it.name === manifest.metadata.name))
+      throw new Error('already exists');
+    const uid = this.#newUid();
+    const now = isoTime(this.clock);
+    this.sources.set(uid, this.claim(claim)?.uid);
+    this.objects.snapshots!.items = [
+      ...this.snapshots,
+      projectObject('volumesnapshots', {
+        ...manifest,
+        metadata: { ...manifest.metadata, uid, creationTimestamp: now },
+        status: driver !== 'never-cuts' && {
+          creationTime: now,
+          readyToUse: driver !== 'uploads',
+        },
+      })!,
+    ];
+  }
+
+  finishUploads(): void {
+    for (const each of this.snapshots) each.isReady ||= each.isCut === true;
+  }
+
+  remove(uid: string): void {
+    this.objects.snapshots!.items = this.snapshots.filter(it => it.uid !== uid);
+  }
+
+  #newUid(): string {
+    this.#count += 1;
+    return `${this.objects.ref.namespace}-${this.#count}`;
+  }
+}

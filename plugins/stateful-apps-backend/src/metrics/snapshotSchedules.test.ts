@@ -1,0 +1,79 @@
+import { ConfigReader } from '@backstage/config';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  ProtectionState,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  hasEnded,
+  seriousProblems,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
+import { makeView } from '../__testUtils__/makeView';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { isoTime } from '../lib/clock';
+import { appGauges } from './appGauges';
+import { settingWarnings } from '../setup/settingWarnings';
+import { AppStore } from '../state/AppStore';
+import { BackupStatuses, KnownStatus } from '../backups/runs/BackupStatuses';
+import { readBackupSettings } from '../backups/settings';
+import { readSnapshotSettings } from '../backups/volumes/settings';
+
+const clock = new ManualClock('2027-01-05T10:00:00Z');
+const lastAt = '2027-01-05T09:00:00Z';
+
+/** One app that is not Consul, under a default schedule. */
+function install(schedule: string, annotation = '') {
+  const config = new ConfigReader({
+    statefulApps: { snapshots: { enabled: true, schedule } },
+  });
+  const snapshotSettings = readSnapshotSettings(config, {
+    clusters: new Map([['one', ['course']]]),
+    backupKey: '',
+  });
+  const store = new AppStore(clock);
+  const { view } = store.put(
+    makeView({ name: 'db' }),
+    makeStatefulSet({
+      uid: 'db',
+      app: { kind: 'other' } as any,
+      annotations: { [ANNOTATION_BACKUP_SCHEDULE]: annotation },
+    }),
+  );
+  const backupSettings = readBackupSettings(config);
+  return { config, backupSettings, snapshotSettings, store, ref: view.ref };
+}
+
+it.each<[string, KnownStatus, number[]]>([
+  ['6h', { status: { state: 'ok', lastAt } }, [3600, 1]],
+  ['6h', { status: { state: 'failed', lastAt } }, [3600, 0]],
+  ['6h', { status: { state: 'none' }, unsupported: 'No class.' }, []],
+  ['off', {}, []],
+])(
+  'exports the backup metrics of the schedule %s with %j',
+  (schedule, known, values) => {
+    const { backupSettings, snapshotSettings, store, ref } = install(schedule);
+    const backups = new BackupStatuses(backupSettings, snapshotSettings);
+    backups.set(ref, 'db', known, clock.elapsed());
+    const samples = appGauges({ store, backups, clock } as any)
+      .filter(it => it.name.startsWith('stateful_apps.backup.'))
+      .flatMap(it => it.read());
+    expect(samples.map(([value]) => value)).toEqual(values);
+  },
+);
+
+it('warns in the setup check of an invalid default and an ambiguous annotation', () => {
+  expect(settingWarnings(install('sometimes', '1M'))).toEqual([
+    expect.stringContaining('statefulApps.snapshots.schedule is invalid'),
+    expect.stringMatching(/course\/db.*keeps all earlier snapshots/),
+  ]);
+});
+
+it('counts a failing schedule as a problem for administrators, until it is known to have ended', () => {
+  const view = (state: ProtectionState) =>
+    makeView({ protection: { state, reason: '' } });
+  const now = isoTime(clock);
+  expect(seriousProblems(view('failing'), now)).toEqual(['backup']);
+  expect(seriousProblems(view('unprotected'), now)).toEqual([]);
+  expect(hasEnded('backup', view('unknown'), now)).toBe(false);
+  expect(hasEnded('backup', view('protected'), now)).toBe(true);
+});

@@ -1,0 +1,12 @@
+import { schedulePatch } from '@stateful-apps/backstage-plugin-common/internal';
+import { sendPatch } from '../volumes/objects';
+import { ActionHandler } from './ActionContext';
+
+export const setSchedule: ActionHandler<'set-schedule'> = async (
+  { setUid, schedule },
+  context,
+) => {
+  const patch = schedulePatch(context.run.ref.name, schedule);
+  await sendPatch(context, patch, { uid: setUid });
+  return 'The StatefulSet has the annotation.';
+};

@@ -1,0 +1,121 @@
+import { ANNOTATION_SNAPSHOTS } from '../../annotations';
+import { RECENT_BACKUP_MS } from '../../fleet/query';
+import { memoize } from '../../lib/memoize';
+import { VolumeSnapshotFacts, VolumeView } from '../../model';
+import { AssessContext } from '../context';
+import { isLive, timeSince } from '../contextQueries';
+import { dataClaims, dataVolumes, slotsWithData } from '../volumes/copies';
+import { usableSnapshots } from '../volumes/snapshots';
+
+/** Unlike other causes of unreadable snapshots, this one shows that there are none. @internal */
+export const NO_SNAPSHOT_CRDS = 'The cluster has no VolumeSnapshot CRDs.';
+
+/** What evidence has to cover. */
+interface AppData {
+  /** The PVCs that hold data, or may. */
+  claims: string[];
+  /** The other volumes that hold data, or may. No snapshot saves them. */
+  offClaims: VolumeView[];
+  /** Whether one replica's data is on several PVCs. */
+  isSplit: boolean;
+  isInMemory: boolean;
+}
+
+export const appData = memoize((context: AssessContext): AppData => {
+  const all = slotsWithData(context);
+  const replicas = all.filter(it => it.role === 'replica');
+  const slots = replicas.length > 0 ? replicas : all;
+  const perSlot = slots.map(slot => new Set(dataClaims(context, slot)));
+  const { image, dataVolumes: stated } = context.set.workload ?? {};
+  return {
+    claims: [...new Set(perSlot.flatMap(it => [...it]))],
+    offClaims: slots
+      .flatMap(slot => dataVolumes(context, slot))
+      .filter(
+        it =>
+          it.source !== 'persistentVolumeClaim' && it.survival !== 'not-data',
+      ),
+    isSplit: perSlot.some(it => it.size > 1),
+    isInMemory:
+      Boolean(image?.savesNothing) &&
+      stated?.length !== 0 &&
+      context.slots.length > 0,
+  };
+});
+
+/** The backup tool that the app's annotation names. */
+export function declaredTool({ set }: AssessContext): string | undefined {
+  return (
+    set.annotations[ANNOTATION_SNAPSHOTS]?.trim().slice(0, 63) || undefined
+  );
+}
+
+/** Whether a snapshot is of the present PVC, and not of an earlier one of its name. */
+function isOfPresentClaim(
+  context: AssessContext,
+  { claim: name = '', auto, takenAt = '' }: VolumeSnapshotFacts,
+): boolean {
+  const claim = context.claims.get(name);
+  if (!claim) return false;
+  return auto
+    ? auto.claimUid === claim.uid
+    : !(Date.parse(takenAt) < Date.parse(claim.creationTimestamp ?? ''));
+}
+
+/** The first of these snapshots for each PVC with data, unless one has none. */
+function cover(
+  context: AssessContext,
+  snapshots: readonly VolumeSnapshotFacts[],
+): VolumeSnapshotFacts[] | undefined {
+  const { claims } = appData(context);
+  if (claims.length === 0 || !isLive(context, 'persistentvolumeclaims'))
+    return undefined;
+  const byClaim = new Map(
+    snapshots
+      .filter(it => isOfPresentClaim(context, it))
+      .reverse()
+      .map(it => [it.claim, it]),
+  );
+  const found = claims.flatMap(name => byClaim.get(name) ?? []);
+  return found.length === claims.length ? found : undefined;
+}
+
+/** The newest scheduled set that covers all PVCs with data, while its schedule works. */
+export function scheduledEvidence(
+  context: AssessContext,
+): VolumeSnapshotFacts[] | undefined {
+  const { state, status } = context.inputs.snapshotSchedule ?? {};
+  if (state !== 'active' || status?.state !== 'ok') return undefined;
+  const scheduled = usableSnapshots(context).filter(it => it.auto);
+  for (const name of new Set(scheduled.map(it => it.set))) {
+    const found = cover(
+      context,
+      scheduled.filter(it => it.set === name),
+    );
+    if (found) return found;
+  }
+  return undefined;
+}
+
+function recentForMs(context: AssessContext, it: VolumeSnapshotFacts): number {
+  return RECENT_BACKUP_MS - (timeSince(context, it.takenAt) ?? Infinity);
+}
+
+/** Another tool's recent snapshots of all PVCs with data. Without a known tool, they may be manual. */
+export const toolEvidence = memoize((context: AssessContext) => {
+  const tool = declaredTool(context);
+  return cover(
+    context,
+    usableSnapshots(context).filter(
+      it =>
+        !it.set && (it.scheduledSet ?? tool) && recentForMs(context, it) > 0,
+    ),
+  );
+});
+
+/** When to assess the app again, because no event marks the end of another tool's evidence. @internal */
+export function toolEvidenceLeftMs(context: AssessContext): number {
+  return Math.min(
+    ...(toolEvidence(context) ?? []).map(it => recentForMs(context, it)),
+  );
+}

@@ -1,0 +1,24 @@
+import { projectObject } from '../../kubernetes/projectObject';
+import { AppInputs } from '../../model';
+import { planRepair } from '../planRepair';
+import { ephemeralClaims } from '../steps/objects/ephemeralClaims';
+
+/** Adds the PVCs that Kubernetes creates for a copy of the set `first`. */
+export function withCopy(inputs: AppInputs): AppInputs {
+  const request = { repair: 'copy-snapshot', snapshot: 'first' } as const;
+  const { action } = planRepair(inputs, request)!.steps[0];
+  if (action?.type !== 'create-copy') throw new Error('No copy is planned.');
+  const { name } = action.manifest.metadata;
+  inputs.snapshots!.copyClaims = ephemeralClaims(action.manifest).map(claim =>
+    projectObject('persistentvolumeclaims', {
+      ...claim,
+      metadata: {
+        ...claim.metadata,
+        uid: claim.metadata.name,
+        creationTimestamp: inputs.now,
+        ownerReferences: [{ kind: 'Pod', name, uid: name, controller: true }],
+      },
+    })!,
+  );
+  return inputs;
+}

@@ -1,0 +1,120 @@
+import { ANNOTATION_BACKUP_SCHEDULE } from '../../../annotations';
+import { AssessContext } from '../../../assess/context';
+import { appData } from '../../../assess/protection/snapshotEvidence';
+import {
+  snapshotClassFor,
+  snapshotsView,
+} from '../../../assess/volumes/snapshots';
+import { BackupSchedule, parseBackupSchedule } from '../../../backups/schedule';
+import { annotateCommand } from '../../../kubernetes/annotateCommand';
+import { connectCommand } from '../../../lib/connectCommand';
+import { quote } from '../../../lib/shell';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../../facts/OperationCase';
+import { replicaClaims, replicasOf } from '../snapshots/replicaClaims';
+
+const HOUR_MS = 3_600_000;
+
+/** All that keeps a schedule from saving the app, so that one request to an administrator covers it. */
+function findMissing(context: AssessContext): string[] {
+  const { set, inputs } = context;
+  if (set.app.kind === 'consul') {
+    const command = connectCommand(inputs.ref, '--features backups');
+    return inputs.backups
+      ? []
+      : [
+          `Backups are disabled for this app. To enable them, run "${command}".`,
+        ];
+  }
+  if (replicaClaims(context, replicasOf(context)).length === 0)
+    return [
+      `The pods of ${set.name} write to no PVC, and only PVCs can have snapshots.`,
+    ];
+  return [
+    inputs.snapshotSchedule?.disabled,
+    inputs.snapshots
+      ? snapshotsView(context)?.unavailable
+      : 'The VolumeSnapshots have not been read yet.',
+  ].flatMap(it => it ?? []);
+}
+
+function snapshotLimits(
+  context: AssessContext,
+  schedule: BackupSchedule,
+): string[] {
+  const { isSplit, offClaims } = appData(context);
+  const diesWithNamespace = replicaClaims(context, replicasOf(context)).some(
+    ({ claim }) =>
+      !claim ||
+      snapshotClassFor(context, claim).found?.deletionPolicy !== 'Retain',
+  );
+  const isFrequent =
+    schedule.type === 'cron'
+      ? !/^\d+ /.test(schedule.expression)
+      : schedule.type === 'interval' && schedule.ms < HOUR_MS;
+  return [
+    `Snapshots stay in this cluster, and some storage loses them with their volume.${
+      diesWithNamespace
+        ? ' Under the deletionPolicy Delete, deleting the namespace deletes them too.'
+        : ''
+    }`,
+    isSplit &&
+      "A replica's PVCs are saved at different moments. A database that spans them, such as PostgreSQL with a separate WAL volume, may not recover from those snapshots.",
+    offClaims.length > 0 &&
+      `${offClaims[0].name} is on no PVC, so snapshots do not save it.`,
+    isFrequent && 'Snapshots are taken at most once an hour.',
+  ].flatMap(it => it || []);
+}
+
+/** Changes no pod, so it also runs on a broken app. Any app's schedule can be turned off. */
+function planSetSchedule(
+  { context }: OperationCase,
+  { schedule }: { schedule: string },
+): OperationResult {
+  const { set } = context;
+  const parsed = parseBackupSchedule(schedule);
+  if (parsed.type === 'invalid') return failedGuard('Applies', parsed.error);
+  const isOff = parsed.type === 'off';
+  const missing = isOff ? [] : findMissing(context);
+  if (missing.length > 0) return failedGuard('Applies', missing.join(' '));
+  const isConsul = set.app.kind === 'consul';
+  const what = isConsul ? 'backups' : 'snapshots';
+  const before = set.annotations[ANNOTATION_BACKUP_SCHEDULE]?.trim();
+  const outcome = isOff
+    ? `${set.name} gets no more scheduled ${what}. The existing ones are kept.`
+    : `${set.name} gets ${what} on the schedule "${schedule}".`;
+  return {
+    guards: [],
+    why: before ? `${outcome} Its schedule is now "${before}".` : outcome,
+    notes: isOff
+      ? []
+      : [
+          ...(parsed.warning ? [parsed.warning] : []),
+          ...(isConsul ? [] : snapshotLimits(context, parsed)),
+        ],
+    untouched: ['all other settings of the StatefulSet, its pods and its PVCs'],
+    steps: () => [
+      {
+        sentence: `Set the annotation ${ANNOTATION_BACKUP_SCHEDULE} to "${schedule}".`,
+        commands: [
+          annotateCommand(
+            set,
+            quote(`${ANNOTATION_BACKUP_SCHEDULE}=${schedule}`),
+          ),
+        ],
+        expects: 'No pod restarts.',
+        action: { type: 'set-schedule', setUid: set.uid, schedule },
+      },
+    ],
+  };
+}
+
+export const setSchedulePlanner: Planner<'set-schedule'> = {
+  activity: 'Setting the schedule',
+  plan: planSetSchedule,
+  result: (_run, { schedule }) => `The schedule is "${schedule}".`,
+};

@@ -1,0 +1,118 @@
+import { findLosses } from '../../../advise/checks/findLosses';
+import { isDismissed } from '../../../advise/checks/volumeLost';
+import { AssessContext } from '../../../assess/context';
+import { createContext } from '../../../assess/createContext';
+import { majorityLoss } from '../../../assess/members/majorityLoss';
+import { keepTiers, RetentionTiers } from '../../../backups/retention';
+import { groupBy } from '../../../lib/groupBy';
+import {
+  AppInputs,
+  ClaimFacts,
+  ClaimTemplateFacts,
+  VolumeSnapshotFacts,
+} from '../../../model';
+import { ScheduledSet, scheduledSets } from './scheduledSets';
+
+/** A Pending PVC whose source is one of these VolumeSnapshots. Without its source, it is never bound. */
+export function claimFilledFrom(
+  { claims, snapshots }: AppInputs,
+  names: readonly string[],
+): ClaimFacts | undefined {
+  return [...claims, ...(snapshots?.pendingClaims ?? [])].find(
+    it => it.sourceSnapshot && names.includes(it.sourceSnapshot),
+  );
+}
+
+/** Whether the watches that a deletion of snapshots depends on are current. */
+export function knowsSnapshots({
+  snapshots,
+  freshness,
+  silentSince,
+}: AppInputs): boolean {
+  const isLive = (name: string) =>
+    freshness.some(it => it.resource === name && it.state === 'live');
+  return (
+    snapshots !== undefined &&
+    !snapshots.unreadable &&
+    !silentSince &&
+    ['statefulsets', 'persistentvolumeclaims'].every(isLive)
+  );
+}
+
+/** The newest of these sets that has a ready snapshot, for each PVC UID. */
+function newestPerVolume(sets: readonly ScheduledSet[]): ScheduledSet[] {
+  const ready = sets.flatMap(set =>
+    set.snapshots.flatMap(it => (it.isReady ? { set, ...it.auto } : [])),
+  );
+  return groupBy(ready, it => it.claimUid).map(([newest]) => newest.set);
+}
+
+/** The sets from before a loss that is still reported. */
+function beforeLosses(
+  context: AssessContext,
+  sets: readonly ScheduledSet[],
+): ScheduledSet[] {
+  const losses = findLosses(context).filter(it => !isDismissed(it));
+  const emptiedAt = Date.parse(majorityLoss(context)?.at ?? '');
+  return sets.filter(
+    ({ at, snapshots }) =>
+      at < emptiedAt ||
+      snapshots.some(({ claim, auto }) =>
+        losses.some(it => it.name === claim && it.claim?.uid !== auto.claimUid),
+      ),
+  );
+}
+
+/**
+ * The snapshots that retention deletes after a set has ended. It considers
+ * only the sets that this installation's schedule took of this app.
+ */
+export function expiredSnapshots(
+  inputs: AppInputs,
+  options: {
+    installation: string;
+    retention: RetentionTiers;
+    /** The UIDs of the snapshots that did not become ready in time. */
+    stuck: readonly string[];
+  },
+): VolumeSnapshotFacts[] {
+  if (!knowsSnapshots(inputs)) return [];
+  const { installation, retention, stuck } = options;
+  const sets = scheduledSets(inputs).filter(
+    it => it.installation === installation,
+  );
+  const complete = sets.filter(it => it.isComplete);
+  const kept = new Set([
+    sets[0],
+    // While runs fail, no complete set expires.
+    ...(sets[0]?.isComplete
+      ? keepTiers(complete, retention, it => it.at)
+      : complete),
+    ...newestPerVolume(sets),
+    // A quorum is restored only from a whole set.
+    ...newestPerVolume(complete),
+    ...beforeLosses(createContext(inputs), complete),
+    // A snapshot that was ready once may become ready again.
+    ...sets.filter(set => set.snapshots.some(it => !it.isReady)),
+  ]);
+  return sets.flatMap(set =>
+    set.snapshots.filter(
+      it => !kept.has(set) || (!it.isReady && stuck.includes(it.uid)),
+    ),
+  );
+}
+
+/** Leaves out each set that fills a Pending PVC, or the future PVCs of one of these templates. */
+export function unusedSnapshots(
+  inputs: AppInputs,
+  snapshots: VolumeSnapshotFacts[],
+  templates: readonly ClaimTemplateFacts[],
+): VolumeSnapshotFacts[] {
+  return groupBy(snapshots, it => it.set ?? '').flatMap(set => {
+    const names = set.map(it => it.name);
+    const isUsed =
+      claimFilledFrom(inputs, names) ||
+      templates.some(it => names.includes(it.sourceSnapshot ?? ''));
+    return isUsed ? [] : set;
+  });
+}

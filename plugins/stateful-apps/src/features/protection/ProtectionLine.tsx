@@ -1,0 +1,89 @@
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  AdviceSource,
+  AppRef,
+  Protection,
+  ProtectionState,
+} from '@stateful-apps/backstage-plugin-common';
+import classNames from 'classnames';
+import { Age } from '../../components/Age';
+import { ToneIcon } from '../../components/ToneIcon';
+import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { lastKnown, Tone } from '../../model/appearance';
+import { visibleSentence } from '../../model/text';
+import { SetSchedule } from '../backups/SetSchedule';
+
+/** The states that the filter Not protected selects. */
+export const NOT_PROTECTED: readonly ProtectionState[] = [
+  'failing',
+  'unprotected',
+  'unknown',
+];
+
+const TONES: Record<ProtectionState, Tone> = {
+  failing: 'bad',
+  unprotected: 'warn',
+  unknown: 'unknown',
+  protected: 'good',
+  'no-data': 'plain',
+};
+
+const useStyles = makeStyles(
+  theme => ({
+    line: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      columnGap: theme.spacing(1),
+      padding: theme.spacing(1, 2),
+      fontSize: '0.875rem',
+      overflowWrap: 'anywhere',
+    },
+    cell: { fontSize: '0.8125rem' },
+    state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
+    icon: { fontSize: '1rem', flex: 'none' },
+    age: { color: toneColor('quiet', theme) },
+  }),
+  { name: 'StatefulAppsProtection' },
+);
+
+/** Whether an app is protected, why, and the button that sets a schedule. */
+export function ProtectionLine(props: {
+  app: AppRef & { source?: AdviceSource };
+  protection?: Protection;
+  /** In a table's cell, the reason is a tooltip. */
+  isCell?: boolean;
+  isOutdated?: boolean;
+}) {
+  const { app, protection, isCell } = props;
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const t = useText();
+  if (!protection) return null;
+  const { state, newestAt } = protection;
+  const reason = visibleSentence(protection.reason);
+  const current = { word: t(`fleet.protection.${state}`), tone: TONES[state] };
+  const { word, tone } = props.isOutdated ? lastKnown(current, t) : current;
+  return (
+    <div className={isCell ? classes.cell : classes.line}>
+      <div
+        className={classNames(classes.state, tones[tone])}
+        title={isCell ? reason : undefined}
+      >
+        <ToneIcon tone={tone} className={classes.icon} />
+        {isCell ? word : t('fleet.protection.labeled', { state: word })}
+      </div>
+      {!isCell && <span>{reason}</span>}
+      {isCell && newestAt && (
+        <div className={classes.age}>
+          {t('fleet.protection.newest')} <Age instant={newestAt} />
+        </div>
+      )}
+      {/* The tab also offers to change a working schedule, or to turn it off. */}
+      {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
+        <SetSchedule app={app} />
+      )}
+    </div>
+  );
+}
