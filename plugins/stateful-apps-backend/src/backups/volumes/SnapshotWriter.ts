@@ -14,8 +14,8 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { PlanInputs } from '../../repair/PlanInputs';
-import { flushWrites } from '../../repair/volumes/snapshots';
+import { flushWrites } from '../../pods/flushWrites';
+import { PlanInputs } from '../../state/PlanInputs';
 import { InputsSource } from '../../state/sources';
 import { FleetWatcher } from '../../watch/types';
 import { StoredRun } from '../runs/BackupRuns';

@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { RetentionTiers } from '@stateful-apps/backstage-plugin-common/internal';
 import { withConfigProblems } from '../../lib/config';
-import { repairDisabledReason, RepairSettings } from '../../repair/settings';
+import { repairDisabledReason, RepairSettings } from '../../lib/repairSettings';
 import { readCount, readSchedule, requireRules, Schedule } from '../settings';
 
 const PATH = 'statefulApps.snapshots';
