@@ -3,7 +3,7 @@ import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { readBackupSettings } from './backups/settings';
 import { readSnapshotSettings } from './backups/volumes/settings';
 import { readCreateSettings } from './create/settings';
-import { readRepairSettings } from './repair/settings';
+import { readRepairSettings } from './lib/repairSettings';
 
 /** The settings of the features that write. A feature that failed to start gives its fault as the reason for being disabled. */
 export function readSettings(

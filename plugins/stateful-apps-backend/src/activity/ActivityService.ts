@@ -11,10 +11,10 @@ import {
 import { Knex } from 'knex';
 import { z } from 'zod';
 import { decodeCursor, encodeCursor } from '../apps/query';
-import { CallOptions } from '../apps/StatefulAppsService';
 import { CallAuditor } from '../auth/CallAuditor';
-import { AppAccess } from '../createServices';
+import { AppAccess } from '../auth/createAppAccess';
 import { appColumns } from '../lib/database/queries';
+import { CallOptions } from '../lib/http';
 import { RepairRow } from '../repair/journal/rows';
 import { AppStore } from '../state/AppStore';
 

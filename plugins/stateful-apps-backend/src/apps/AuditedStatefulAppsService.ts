@@ -19,8 +19,8 @@ import {
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
+import { CallOptions } from '../lib/http';
 import {
-  CallOptions,
   ClusterRequest,
   ForecastRequest,
   ListAppsRequest,

@@ -31,11 +31,11 @@ import { LogsAccess } from '../auth/LogsAccess';
 import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
 import { DeletedApps } from '../leftovers/DeletedApps';
+import { CallOptions } from '../lib/http';
 import { AppStore } from '../state/AppStore';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
 import {
   AppFilter,
-  CallOptions,
   ClusterFilter,
   ClusterRequest,
   ForecastRequest,

@@ -35,6 +35,7 @@ import { z } from 'zod';
 import { AppOwners } from '../auth/owners';
 import { LeftoversService } from '../leftovers/LeftoversService';
 import { systemClock } from '../lib/clock';
+import { CallOptions } from '../lib/http';
 import { nextTurn } from '../lib/nextTurn';
 import { AppLookup } from '../state/AppLookup';
 import { AppRecord, AppStore } from '../state/AppStore';
@@ -43,7 +44,7 @@ import { ClusterStore, ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DrainCache } from './DrainCache';
 import { forecastDeletedApp } from './forecastDeletedApp';
 import { decodeCursor, encodeCursor } from './query';
-import { CallOptions, ClusterRequest } from './StatefulAppsService';
+import { ClusterRequest } from './StatefulAppsService';
 
 /** The longest time between two turns of the event loop, apart from one app's forecast. */
 const SLICE_MS = 8;

@@ -38,7 +38,7 @@ import { HistoryStore } from '../history/HistoryStore';
 import { LeftoversService } from '../leftovers/LeftoversService';
 import { DeletedApps } from '../leftovers/DeletedApps';
 import { Clock, isoTime } from '../lib/clock';
-import { principalKey } from '../lib/http';
+import { CallOptions, principalKey } from '../lib/http';
 import { AppLogs } from '../logs/AppLogs';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { AppLookup } from '../state/AppLookup';
@@ -62,7 +62,6 @@ import {
   visibleClusters,
 } from './query';
 import {
-  CallOptions,
   ClusterRequest,
   ForecastRequest,
   ListAppsRequest,

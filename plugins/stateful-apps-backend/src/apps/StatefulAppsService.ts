@@ -1,4 +1,3 @@
-import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   AdviceView,
   AppKindName,
@@ -23,16 +22,9 @@ import {
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Request } from 'express';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
+import { CallOptions } from '../lib/http';
 import { AppRecord } from '../state/AppStore';
-
-/** Identifies the caller. */
-export interface CallOptions {
-  credentials: BackstageCredentials;
-  /** The HTTP request behind it, for the audit log. */
-  request?: Request;
-}
 
 /** Which apps the caller may read. Only the authorizing decorator sets it. */
 export type AppFilter = (record: AppRecord) => boolean;

@@ -12,6 +12,7 @@ import {
   isDataAtRisk,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
+import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
 import { storedText } from '../lib/schemas';
 import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
@@ -123,14 +124,6 @@ function hasObjectNamed(view: AppView, search: string): boolean {
     : names.includes(wanted);
 }
 
-/** An entity reference can omit its kind and the default namespace. */
-function spellingsOf(entityRef: string): string[] {
-  return [entityRef, entityRef.replace(':default/', ':')].flatMap(it => [
-    it,
-    it.replace(/^.*:/, ''),
-  ]);
-}
-
 function isOneOf<T>(value: T, allowed: readonly T[] | undefined): boolean {
   return !allowed?.length || allowed.includes(value);
 }
@@ -209,14 +202,4 @@ export function visibleClusters(
       'Cannot list clusters at the moment. Your Backstage administrator can see the cause.',
     ],
   };
-}
-
-export function matchesOwners(
-  owners: readonly string[],
-  query: { owners?: string[] },
-): boolean {
-  return (
-    !query.owners ||
-    owners.flatMap(spellingsOf).some(it => isOneOf(it, query.owners))
-  );
 }

@@ -11,7 +11,7 @@ import Router from 'express-promise-router';
 import { z } from 'zod';
 import { addRoute, jsonRoutes, sendJson } from '../lib/apiRoutes';
 import { sendEventStream, StreamSlots, untilClosed } from '../lib/eventStream';
-import { appRefFromPath, readQuery } from '../lib/http';
+import { appRefFromPath, CallOptions, readQuery } from '../lib/http';
 import {
   clusterForecastSchema,
   forecastQuestionSchema,
@@ -22,7 +22,7 @@ import {
   streamQuerySchema,
   timelineQuerySchema,
 } from '../lib/schemas';
-import { CallOptions, StatefulAppsService } from './StatefulAppsService';
+import { StatefulAppsService } from './StatefulAppsService';
 
 /** Timestamps of the data and of the response. They are headers so that a 304 has them too. */
 const AS_OF_HEADER = 'Stateful-Apps-As-Of';

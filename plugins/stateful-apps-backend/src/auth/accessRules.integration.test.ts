@@ -19,10 +19,10 @@ import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
-import { createAppAccess } from '../createServices';
 import { openDatabase } from '../lib/database/openDatabase';
 import { hasRecipients, notifyOwners } from '../notifications/notifyOwners';
 import { AppStore } from '../state/AppStore';
+import { createAppAccess } from './createAppAccess';
 
 jest.setTimeout(60_000);
 

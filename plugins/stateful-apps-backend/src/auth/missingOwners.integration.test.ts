@@ -8,9 +8,9 @@ import { statefulAppsPermissionRules } from '@stateful-apps/backstage-plugin-nod
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { createAppAccess } from '../createServices';
 import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../state/AppStore';
+import { createAppAccess } from './createAppAccess';
 
 jest.setTimeout(60_000);
 

@@ -4,9 +4,9 @@ import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
-import { createAppAccess } from '../createServices';
 import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../state/AppStore';
+import { createAppAccess } from './createAppAccess';
 
 const TEAM = 'group:default/team';
 const OTHERS = 'group:default/others';

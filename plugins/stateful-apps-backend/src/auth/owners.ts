@@ -17,13 +17,17 @@ import {
   StatefulSetFacts,
   tryParseAppId,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { CreateSettings } from '../create/settings';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { DerivedOwners } from './DerivedOwners';
 import { CATALOG_SILENT, EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
 import { NamedOwners, OwnerCheck, Recipients } from './OwnerCheck';
+
+/** The namespaces with app creation, by cluster. */
+export interface CreationScope {
+  clusters: ReadonlyMap<string, { namespaces: string[] }>;
+}
 
 /**
  * The component that an app's StatefulSet describes. It only counts in
@@ -32,7 +36,7 @@ import { NamedOwners, OwnerCheck, Recipients } from './OwnerCheck';
  */
 export function describedComponent(
   { view: { ref }, statefulSet }: OwnedApp,
-  { clusters }: CreateSettings,
+  { clusters }: CreationScope,
 ): ReturnType<typeof describedEntity> {
   const { namespaces = [] } = clusters.get(ref.cluster) ?? {};
   return matchesNamespace(namespaces, ref.namespace)
@@ -66,7 +70,7 @@ export class AppOwners {
       links: EntityLinks;
       derived: DerivedOwners;
       check: OwnerCheck;
-      settings: CreateSettings;
+      settings: CreationScope;
       store: AppStore;
     },
   ) {}

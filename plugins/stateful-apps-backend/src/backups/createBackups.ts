@@ -16,9 +16,9 @@ import { AppOwners } from '../auth/owners';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { Prunable } from '../history/retention';
 import { Clock } from '../lib/clock';
+import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { AdminAlerts } from '../notifications/AdminAlerts';
 import { IncidentRecipients } from '../notifications/IncidentRecipients';
-import { repairDisabledReason, RepairSettings } from '../repair/settings';
 import { AppLookup } from '../state/AppLookup';
 import { AppStore } from '../state/AppStore';
 import { ClusterDirectory, InputsSource } from '../state/sources';
@@ -109,9 +109,7 @@ export async function createBackups(options: Options): Promise<Backups> {
   };
 }
 
-async function startBackups(
-  options: Options & RunParts,
-): Promise<
+async function startBackups(options: Options & RunParts): Promise<
   Pick<Backups, 'forRestore' | 'storage' | 'stop'> & {
     inner: BackupService;
     strategy: BackupStrategy;

@@ -26,6 +26,7 @@ import {
   whyNotApplied,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway, Gateway } from '@stateful-apps/backstage-plugin-node';
+import { readKubeObject } from '../gateway/kubeObject';
 import { Clock, isoTime } from '../lib/clock';
 import { probeCertificate } from '../probe/probeCertificate';
 import { ProbeTarget } from '../probe/probeTargets';
@@ -38,7 +39,7 @@ import { readExistingApp } from './readExistingApp';
 import { SecretProvisioner } from './secrets/SecretProvisioner';
 import { readSecretValues } from './secrets/values';
 import { CreateSettings, readAllowedImages } from './settings';
-import { readKubeObject, withProtection } from './write/objects';
+import { withProtection } from './write/objects';
 import { writeObject } from './write/writeObject';
 
 type Settings = Record<string, unknown>;

@@ -9,8 +9,7 @@ import {
   formatAppName,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, sleep } from '../lib/clock';
-import { RepairJournal } from '../repair/journal/RepairJournal';
-import { repairDisabledReason, RepairSettings } from '../repair/settings';
+import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 
 /** An operation ends a few seconds after its app looks healthy. */
 const WAIT_MS = 15_000;
@@ -20,7 +19,10 @@ const POLL_MS = 1_000;
 export class RunningOperations {
   constructor(
     private readonly options: {
-      journal: RepairJournal;
+      journal: {
+        open(): Promise<Array<{ id: string; ref: AppRef }>>;
+        find(ref: AppRef, id: string): Promise<RepairRun | undefined>;
+      };
       settings: RepairSettings;
       clock: Clock;
     },

@@ -17,7 +17,7 @@ import {
   WRITABLE_RESOURCES,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
-import { KubeObject, readKubeObject } from './write/objects';
+import { KubeObject, readKubeObject } from '../gateway/kubeObject';
 
 /** An object that may have to be deleted. */
 export interface FoundObject {

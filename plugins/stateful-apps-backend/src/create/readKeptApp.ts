@@ -9,9 +9,9 @@ import {
   filledClaims,
   KeptApp,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { readKubeObject } from '../gateway/kubeObject';
 import { knownObjects } from './preflight/clusterReads';
 import { PreflightSources } from './preflight/gatherPreflightFacts';
-import { readKubeObject } from './write/objects';
 
 /**
  * Reads the PVCs that a request's replicas would mount and, if the app was

@@ -22,12 +22,11 @@ import {
   AppResource,
   CreateGateway,
 } from '@stateful-apps/backstage-plugin-node';
-import { matchesOwners } from '../apps/query';
-import { ListAppsRequest } from '../apps/StatefulAppsService';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
+import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { BackupRepository } from '../backups/types';
-import { readKubeObject } from '../create/write/objects';
+import { readKubeObject } from '../gateway/kubeObject';
 import { Clock } from '../lib/clock';
 import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
@@ -80,7 +79,7 @@ export class DeletedApps {
    * @param claims - The caller's ownership claims, if it asks for its own apps.
    */
   async recent(
-    request: Pick<ListAppsRequest, 'owners' | 'couldRead'>,
+    request: { owners?: string[]; couldRead?: (app: AppResource) => boolean },
     claims: readonly string[] | false | undefined,
   ): Promise<KnownApp[]> {
     if (!claims && !request.owners) return [];

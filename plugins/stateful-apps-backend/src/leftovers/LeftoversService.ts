@@ -11,12 +11,12 @@ import {
   describeDeletedSet,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { CallOptions } from '../apps/StatefulAppsService';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { CallAuditor } from '../auth/CallAuditor';
 import { AppOwners } from '../auth/owners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { Clock } from '../lib/clock';
+import { CallOptions } from '../lib/http';
 import { findUnclaimed, UnclaimedGroup } from '../state/unclaimed';
 import { listClaimUsers } from '../watch/listClaimUsers';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';

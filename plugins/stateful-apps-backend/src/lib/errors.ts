@@ -7,3 +7,11 @@ export class TooManyOpenError extends CustomErrorBase {
   name = 'TooManyOpenError' as const;
   readonly status = 429;
 }
+
+/**
+ * It is currently unknown whether the lock is still held, or whether a step is
+ * complete. The step is checked and retried.
+ */
+export class UnconfirmedError extends CustomErrorBase {
+  name = 'UnconfirmedError' as const;
+}

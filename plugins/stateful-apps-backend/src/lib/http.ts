@@ -5,6 +5,13 @@ import { Request } from 'express';
 import { z } from 'zod';
 import { appRefSchema } from './schemas';
 
+/** Identifies the caller. */
+export interface CallOptions {
+  credentials: BackstageCredentials;
+  /** The HTTP request behind it, for the audit log. */
+  request?: Request;
+}
+
 /**
  * Validates request parameters.
  *

@@ -3,7 +3,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { createAppAccess } from '../createServices';
+import { createAppAccess } from '../auth/createAppAccess';
 import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../state/AppStore';
 import { AdminAlerts } from './AdminAlerts';

@@ -35,11 +35,11 @@ import {
 } from '../auth/AppAuthorizer';
 import { callerOf, whyNotGranted } from '../auth/callers';
 import { LogsAccess } from '../auth/LogsAccess';
+import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { InputsSource } from '../state/sources';
 import { whyCannotConfirm } from './hosts/whyCannotConfirm';
 import { notesOf, presentRun } from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';
-import { repairDisabledReason, RepairSettings } from './settings';
 
 const EXECUTE = statefulAppsRepairExecutePermission;
 const CREATE = statefulAppsAppCreatePermission;

@@ -38,6 +38,7 @@ import { RestoreSource } from '../backups/types';
 import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { AppLookup } from '../state/AppLookup';
+import { PlanInputs } from '../state/PlanInputs';
 import { ClusterDirectory, RunLookup } from '../state/sources';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import {
@@ -52,7 +53,6 @@ import { assertClusterAccess, findForbidden } from './clusterAccess';
 import { DryRunner } from './DryRunner';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairJournal } from './journal/RepairJournal';
-import { PlanInputs } from './PlanInputs';
 import { RepairCall, RepairService } from './RepairService';
 import { planWithMemory } from './restore/planWithMemory';
 import { RestorePathCheck } from './restore/RestorePathCheck';

@@ -1,6 +1,7 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Prunable } from '../history/retention';
+import { RepairSettings } from '../lib/repairSettings';
 import { Recreations } from '../state/Recreations';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { withChangeFacts } from './change/withChangeFacts';
@@ -8,7 +9,6 @@ import { DryRunner } from './DryRunner';
 import { RepairDependencies } from './execute/RepairDependencies';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
-import { RepairSettings } from './settings';
 import { withStoppedRuns } from './withStoppedRuns';
 
 type Options = Omit<

@@ -1,7 +1,7 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { OPERATIONS } from '@stateful-apps/backstage-plugin-common/internal';
+import { readRepairSettings } from '../lib/repairSettings';
 import { AuthorizedRepairService } from './AuthorizedRepairService';
-import { readRepairSettings } from './settings';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'web' };
 const call = { credentials: mockCredentials.user() };

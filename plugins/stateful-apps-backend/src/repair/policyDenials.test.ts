@@ -10,9 +10,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { FakeAdmission } from '../__testUtils__/FakeAdmission';
 import { ManualClock } from '../__testUtils__/ManualClock';
+import { readRepairSettings } from '../lib/repairSettings';
 import { planIdOf } from './admission';
 import { DryRunner } from './DryRunner';
-import { readRepairSettings } from './settings';
 
 const WEB = 'web-two-identities';
 const RESTART = { repair: 'restart-pod', ordinal: 1 };

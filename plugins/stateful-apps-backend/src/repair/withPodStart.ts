@@ -7,7 +7,7 @@ import {
   revisionToStart,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { PlanInputs } from './PlanInputs';
+import { PlanInputs } from '../state/PlanInputs';
 
 /** A step that only waits reruns no precheck, and is polled every second. */
 function isWaiting({ plan, steps }: RepairRun): boolean {

@@ -4,9 +4,9 @@ import {
   findOperation,
   selectRuns,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { PlanInputs } from '../state/PlanInputs';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairJournal } from './journal/RepairJournal';
-import { PlanInputs } from './PlanInputs';
 
 /** Adds `stoppedRuns` to the inputs of `finish`. */
 export function withStoppedRuns(

@@ -18,7 +18,7 @@ import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readSnapshotRetention } from '../backups/volumes/settings';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
-import { readRepairSettings } from '../repair/settings';
+import { readRepairSettings } from '../lib/repairSettings';
 import { readWatchScope } from '../watch/watchScope';
 import { safeConfig } from './safeConfig';
 

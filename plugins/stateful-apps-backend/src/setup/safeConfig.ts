@@ -22,8 +22,8 @@ import { readSnapshotRetention } from '../backups/volumes/settings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
+import { readRepairSettings } from '../lib/repairSettings';
 import { readNotificationDelay } from '../notifications/OwnerNotifier';
-import { readRepairSettings } from '../repair/settings';
 import { readNamespaces } from '../watch/DefaultFleetWatcher';
 import { readWatchScope } from '../watch/watchScope';
 

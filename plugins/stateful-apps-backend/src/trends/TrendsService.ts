@@ -6,11 +6,11 @@ import {
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
-import { CallOptions } from '../apps/StatefulAppsService';
 import { CallAuditor } from '../auth/CallAuditor';
+import { AppAccess } from '../auth/createAppAccess';
 import { BackupRuns } from '../backups/runs/BackupRuns';
-import { AppAccess } from '../createServices';
 import { Clock } from '../lib/clock';
+import { CallOptions } from '../lib/http';
 import { AppLookup } from '../state/AppLookup';
 import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
 import { TrendRecorder } from './TrendRecorder';

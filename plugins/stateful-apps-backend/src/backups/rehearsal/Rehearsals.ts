@@ -17,7 +17,7 @@ import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import { Clock, sleep } from '../../lib/clock';
-import { RepairSettings } from '../../repair/settings';
+import { RepairSettings } from '../../lib/repairSettings';
 import { BackupRepository } from '../types';
 import { RehearsalTable } from './RehearsalTable';
 import { rehearse } from './rehearse';

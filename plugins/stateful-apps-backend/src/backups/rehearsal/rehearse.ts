@@ -19,11 +19,8 @@ import {
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../../lib/clock';
-import { containerState, PodObject } from '../../repair/actions/pods';
-import {
-  PodStartContext,
-  PodStartWait,
-} from '../../repair/actions/PodStartWait';
+import { containerState, PodObject } from '../../pods/podObject';
+import { PodStartContext, PodStartWait } from '../../pods/PodStartWait';
 import { digestSnapshot } from '../snapshot/contents';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository } from '../types';

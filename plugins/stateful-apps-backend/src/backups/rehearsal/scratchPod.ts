@@ -5,7 +5,7 @@ import {
   RepairGateway,
   RepairObjectRef,
 } from '@stateful-apps/backstage-plugin-node';
-import { PodObject } from '../../repair/actions/pods';
+import { PodObject } from '../../pods/podObject';
 import { rehearsalPodPrefix } from '../../watch/store/temporaryPodNames';
 
 export function scratchPodName({ name }: AppRef, rehearsalId: string): string {

@@ -9,8 +9,8 @@ import {
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
+import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { WatchedCluster } from '../../watch/types';
-import { KubeObject, readKubeObject } from '../write/objects';
 
 /**
  * The message of a failed cluster request.

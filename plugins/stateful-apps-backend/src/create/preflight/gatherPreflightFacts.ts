@@ -30,16 +30,12 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { readKubeObject } from '../../gateway/kubeObject';
 import { AppStore } from '../../state/AppStore';
 import { WatchedCluster } from '../../watch/types';
 import { OwnerFilter } from '../AppCreationService';
 import { CreateSettings, missingAclToken } from '../settings';
-import {
-  desiredObject,
-  gatewayRef,
-  objectRef,
-  readKubeObject,
-} from '../write/objects';
+import { desiredObject, gatewayRef, objectRef } from '../write/objects';
 import { checkBackups } from './checkBackups';
 import { checkPortForward } from './checkPortForward';
 import {

@@ -19,7 +19,8 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { desiredObject, KubeObject, readKubeObject } from '../write/objects';
+import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
+import { desiredObject } from '../write/objects';
 import { clusterErrorMessage } from './clusterReads';
 
 type StatefulSet = Extract<KubernetesObject, { kind: 'StatefulSet' }>;

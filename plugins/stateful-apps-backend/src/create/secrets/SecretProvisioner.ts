@@ -11,18 +11,14 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { Clock } from '../../lib/clock';
 import { loadX509 } from '../../lib/lazyLibraries';
 import { checkAuthority } from '../certificates/authority';
 import { CertificatePair } from '../certificates/keys';
 import { renewalReason } from '../certificates/serverCertificate';
 import { WriteProblem } from '../write/errors';
-import {
-  createOnly,
-  gatewayRef,
-  KubeObject,
-  readKubeObject,
-} from '../write/objects';
+import { createOnly, gatewayRef } from '../write/objects';
 import { requireManaged } from '../write/preconditions';
 import { replacing, secretObject, secretRef } from './objects';
 import {

@@ -4,7 +4,7 @@ import {
   NOT_PRUNED,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { KubeObject } from '../write/objects';
+import { KubeObject } from '../../gateway/kubeObject';
 import { SECRET_KEYS, SecretValues } from './values';
 
 export function secretRef({ namespace, name }: SecretNeed): ObjectRef {

@@ -1,12 +1,12 @@
 import { SecretNeed } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
+import { KubeObject } from '../../gateway/kubeObject';
 import { createAuthority } from '../certificates/authority';
 import { CertificatePair } from '../certificates/keys';
 import {
   issueServerCertificate,
   ServerNames,
 } from '../certificates/serverCertificate';
-import { KubeObject } from '../write/objects';
 
 /**
  * The decoded contents of a Secret. Never log them or return them from the API.

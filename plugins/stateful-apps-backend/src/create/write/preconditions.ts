@@ -7,9 +7,9 @@ import {
   nameObject,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { KubeObject } from '../../gateway/kubeObject';
 import { loadKubernetesModels } from '../../lib/lazyLibraries';
 import { WriteProblem } from './errors';
-import { KubeObject } from './objects';
 
 /**
  * Checked again before each write, because an object can appear after the

@@ -1,7 +1,11 @@
 import {
   AppManifests,
+  AppRef,
   CreateAppResult,
   ObjectChange,
+  RepairApproval,
+  RepairPlanView,
+  RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appPagePath,
@@ -13,7 +17,6 @@ import {
   setOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, sleep } from '../../lib/clock';
-import { RepairService } from '../../repair/RepairService';
 import { AppStore } from '../../state/AppStore';
 import { CreationCall } from '../AppCreationService';
 
@@ -24,7 +27,18 @@ const SHRINK_MS = 120_000;
 const SEEN_MS = 15_000;
 
 /** The repair service with its permission checks and auditing. */
-export type RolloutRepairs = Pick<RepairService, 'plan' | 'start'>;
+export interface RolloutRepairs {
+  plan(
+    ref: AppRef,
+    request: RepairRequest,
+    call: CreationCall,
+  ): Promise<RepairPlanView>;
+  start(
+    ref: AppRef,
+    approval: RepairApproval,
+    call: CreationCall,
+  ): Promise<unknown>;
+}
 
 interface Waiting {
   store: Pick<AppStore, 'get'>;

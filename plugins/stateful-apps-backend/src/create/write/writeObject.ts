@@ -11,13 +11,12 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { OutdatedProblem } from './errors';
 import {
   desiredObject,
   gatewayRef,
-  KubeObject,
   objectRef,
-  readKubeObject,
   withProtection,
 } from './objects';
 import { requireManaged } from './preconditions';

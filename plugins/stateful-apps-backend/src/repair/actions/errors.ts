@@ -3,7 +3,7 @@ import {
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
-import { UnconfirmedError } from '../journal/RepairJournal';
+import { UnconfirmedError } from '../../lib/errors';
 
 /** An action failed, and left nothing changed. */
 export class ActionUndoneError extends CustomErrorBase {

@@ -1,10 +1,10 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { TemporaryPod } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairObjectRef,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
+import { PodObject } from '../../pods/podObject';
 import { ActionContext } from './ActionContext';
 
 /** A reference to an object in the app's namespace. */
@@ -17,33 +17,6 @@ export function objectRef(
   return { cluster, resource, namespace, name };
 }
 
-interface ContainerState {
-  running?: object;
-  waiting?: { reason?: string; message?: string };
-  terminated?: { exitCode: number; reason?: string; message?: string };
-}
-
-/** The fields of a pod that repairs read. */
-export interface PodObject {
-  metadata: {
-    uid: string;
-    labels?: Record<string, string>;
-    deletionTimestamp?: string;
-  };
-  spec: TemporaryPod['spec'];
-  status?: {
-    podIP?: string;
-    phase?: string;
-    message?: string;
-    conditions?: Array<{ type: string; message?: string }>;
-    containerStatuses?: Array<{
-      name: string;
-      containerID?: string;
-      state?: ContainerState;
-    }>;
-  };
-}
-
 /**
  * Reads a pod from the API server, which can be a second ahead of the watch.
  */
@@ -54,16 +27,6 @@ export async function readPod(
   const { gateway, signal } = context;
   const ref = objectRef(context, 'pods', name);
   return (await gateway.getObject(ref, { signal })) as PodObject | undefined;
-}
-
-/** Finds the container by name, because admission can add others before it. */
-export function containerState(
-  pod: PodObject | undefined,
-  name: string,
-): ContainerState {
-  return (
-    pod?.status?.containerStatuses?.find(it => it.name === name)?.state ?? {}
-  );
 }
 
 /** Whether the container that the plan pinned is still running. */

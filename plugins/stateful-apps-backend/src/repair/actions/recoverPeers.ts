@@ -6,7 +6,8 @@ import {
 import { ServerCommand } from '@stateful-apps/backstage-plugin-node';
 import { runAll, runAllSettled } from '../../lib/async';
 import { sleep } from '../../lib/clock';
-import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
+import { UnconfirmedError } from '../../lib/errors';
+import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { ActionUndoneError } from './errors';
 import { stillRunning } from './pods';

@@ -5,9 +5,9 @@ import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { openDatabase } from '../../lib/database/openDatabase';
+import { readRepairSettings } from '../../lib/repairSettings';
 import { saveVerified } from '../actions/saveData';
 import { createRepairs } from '../createRepairs';
-import { readRepairSettings } from '../settings';
 
 const OLD_KEY = 'the key that was configured first';
 const NEW_KEY = 'the key that was configured later';

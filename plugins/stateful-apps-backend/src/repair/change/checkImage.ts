@@ -6,9 +6,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { readTemplate } from '../../backups/rehearsal/rehearse';
 import { sleep } from '../../lib/clock';
+import { containerState } from '../../pods/podObject';
+import { PodStartWait } from '../../pods/PodStartWait';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { containerState, objectRef, readPod } from '../actions/pods';
-import { PodStartWait } from '../actions/PodStartWait';
+import { objectRef, readPod } from '../actions/pods';
 import { freePodName } from '../actions/rescuePod';
 import { errorSentence, mustRetry } from '../restore/backupSource';
 import { appObjectRef } from '../volumes/objects';

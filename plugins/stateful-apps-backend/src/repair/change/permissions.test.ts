@@ -3,8 +3,8 @@ import { ANNOTATION_CREATED_BY } from '@stateful-apps/backstage-plugin-common';
 import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { CreatedApps } from '../../create/CreatedApps';
+import { readRepairSettings } from '../../lib/repairSettings';
 import { AuthorizedRepairService } from '../AuthorizedRepairService';
-import { readRepairSettings } from '../settings';
 import { withChangeFacts } from './withChangeFacts';
 
 const update = { repair: 'update', settings: {} };

@@ -11,7 +11,7 @@ import {
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { CreatedApps } from '../../create/CreatedApps';
 import { WriteProblem } from '../../create/write/errors';
-import { PlanInputs } from '../PlanInputs';
+import { PlanInputs } from '../../state/PlanInputs';
 
 async function gather(
   apps: CreatedApps,

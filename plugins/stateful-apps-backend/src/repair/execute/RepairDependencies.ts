@@ -7,13 +7,13 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../lib/clock';
 import { ViewerTracker } from '../../probe/ViewerTracker';
+import { PlanInputs } from '../../state/PlanInputs';
 import { InputsSource } from '../../state/sources';
 import { TimelineRecorder } from '../../timeline/TimelineRecorder';
 import { ActionContext } from '../actions/ActionContext';
 import { RepairBackups } from '../backup/RepairBackups';
 import { DryRunner } from '../DryRunner';
 import { RepairJournal } from '../journal/RepairJournal';
-import { PlanInputs } from '../PlanInputs';
 
 export interface RepairDependencies {
   journal: RepairJournal;

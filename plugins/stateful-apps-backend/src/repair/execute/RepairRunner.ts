@@ -11,12 +11,13 @@ import {
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isoTime, sleep } from '../../lib/clock';
+import { UnconfirmedError } from '../../lib/errors';
 import { ActionContext } from '../actions/ActionContext';
 import { blockAgain } from '../actions/borrowedFields';
 import { ActionUndoneError, UnfinishedError } from '../actions/errors';
 import { performAction } from '../actions/perform';
 import { undoAction } from '../actions/undoAction';
-import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
+import { LockLostError } from '../journal/RepairJournal';
 import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';

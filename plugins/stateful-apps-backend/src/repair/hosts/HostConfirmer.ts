@@ -23,9 +23,9 @@ import {
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { CallAuditor } from '../../auth/CallAuditor';
 import { callerOf } from '../../auth/callers';
+import { RepairSettings } from '../../lib/repairSettings';
 import { AppLookup } from '../../state/AppLookup';
 import { RepairCall, RepairService } from '../RepairService';
-import { RepairSettings } from '../settings';
 import { ObjectMeta } from '../volumes/objects';
 import { whyCannotConfirm } from './whyCannotConfirm';
 

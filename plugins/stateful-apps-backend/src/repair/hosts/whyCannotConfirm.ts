@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { isUserInPerson } from '../../auth/callers';
-import { repairDisabledReason, RepairSettings } from '../settings';
+import { repairDisabledReason, RepairSettings } from '../../lib/repairSettings';
 
 const CONFIRM = statefulAppsHostConfirmPermission;
 

@@ -14,14 +14,6 @@ export class LockLostError extends CustomErrorBase {
   name = 'LockLostError' as const;
 }
 
-/**
- * It is currently unknown whether the lock is still held, or whether a step is
- * complete. The step is checked and retried.
- */
-export class UnconfirmedError extends CustomErrorBase {
-  name = 'UnconfirmedError' as const;
-}
-
 /** One process's hold on a repair. */
 export interface RepairHold {
   id: string;

@@ -11,9 +11,9 @@ import {
   whyNoRecoveryCheck,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime, sleep } from '../../lib/clock';
+import { repairDisabledReason, RepairSettings } from '../../lib/repairSettings';
 import { AppLookup } from '../../state/AppLookup';
 import { AppRecord, AppStore } from '../../state/AppStore';
-import { repairDisabledReason, RepairSettings } from '../settings';
 import { checkRecovery, RecoveryTools } from './checkRecovery';
 import { RecoveryResults } from './RecoveryResults';
 

@@ -15,6 +15,7 @@ import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import { PlanInputs } from '../../state/PlanInputs';
 import {
   GROW_VOLUME,
   readDiskSpace,
@@ -30,7 +31,6 @@ import { currentServers } from '../actions/servers';
 import { RepairBackups } from '../backup/RepairBackups';
 import { findForbidden, findMissingAclPermission } from '../clusterAccess';
 import { DryRunner } from '../DryRunner';
-import { PlanInputs } from '../PlanInputs';
 
 const COMMAND_MS = 15_000;
 

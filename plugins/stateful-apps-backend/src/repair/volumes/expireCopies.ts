@@ -8,8 +8,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../../lib/clock';
+import { repairDisabledReason, RepairSettings } from '../../lib/repairSettings';
 import { FleetWatcher } from '../../watch/types';
-import { repairDisabledReason, RepairSettings } from '../settings';
 
 const PAUSE_MS = 60_000;
 

@@ -5,13 +5,13 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { sleep } from '../../lib/clock';
+import { UnconfirmedError } from '../../lib/errors';
 import { ActionHandler } from '../actions/ActionContext';
 import {
   isObstacle,
   isOutcomeUnknown,
   UnfinishedError,
 } from '../actions/errors';
-import { UnconfirmedError } from '../journal/RepairJournal';
 import { requireInputs, sendPatch } from './objects';
 
 /** Covers a new pod's scheduling, and the kubelet's search for larger volumes about every 90 s. */

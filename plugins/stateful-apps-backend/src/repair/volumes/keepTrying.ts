@@ -1,8 +1,9 @@
 import { toError } from '@backstage/errors';
+import { UnconfirmedError } from '../../lib/errors';
 import { ActionContext } from '../actions/ActionContext';
 import { isObstacle, ObstacleError } from '../actions/errors';
 import { retryFor } from '../actions/retryFor';
-import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
+import { LockLostError } from '../journal/RepairJournal';
 
 /** After this time, the runner gets to see a cancellation or a deadline. */
 const TURN_MS = 15_000;

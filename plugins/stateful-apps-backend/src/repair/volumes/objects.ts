@@ -6,9 +6,9 @@ import {
   RepairObjectRef,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
+import { UnconfirmedError } from '../../lib/errors';
 import { ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/pods';
-import { UnconfirmedError } from '../journal/RepairJournal';
 
 /** The metadata that volume operations read. */
 export interface ObjectMeta {

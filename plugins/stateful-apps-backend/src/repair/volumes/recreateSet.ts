@@ -10,6 +10,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { sleep } from '../../lib/clock';
+import { UnconfirmedError } from '../../lib/errors';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import {
   ActionUndoneError,
@@ -17,7 +18,7 @@ import {
   ObstacleError,
 } from '../actions/errors';
 import { deleteIfExists, objectRef } from '../actions/pods';
-import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
+import { LockLostError } from '../journal/RepairJournal';
 import { ObjectMeta, readObject, requireInputs, sendPatch } from './objects';
 
 type Action = Extract<RepairAction, { type: 'recreate-set' }>;

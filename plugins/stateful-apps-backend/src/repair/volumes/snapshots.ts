@@ -1,8 +1,8 @@
-import { AppRef, RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
   projectObject,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { flushWrites } from '../../pods/flushWrites';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { keepTrying } from './keepTrying';
 import { appObjectRef, readObject } from './objects';
@@ -18,27 +18,6 @@ async function readSnapshot(
     'volumesnapshots',
     await readObject(context, 'volumesnapshots', name),
   );
-}
-
-/** Runs `sync` where a PVC is mounted. Returns the pods in which it failed, since many images have no such command. */
-export async function flushWrites(
-  pins: (RepairAction & { type: 'take-snapshots' })['sync'],
-  options: {
-    gateway: Pick<ActionContext['gateway'], 'run'>;
-    ref: AppRef;
-    signal: AbortSignal;
-  },
-): Promise<string[]> {
-  const { gateway, signal } = options;
-  const { cluster, namespace } = options.ref;
-  const failed: string[] = [];
-  for (const pin of pins) {
-    const result = await gateway
-      .run({ ...pin, cluster, namespace }, { command: 'sync' }, { signal })
-      .catch(() => undefined);
-    if (result?.exitCode !== 0) failed.push(pin.pod);
-  }
-  return failed;
 }
 
 /** Creates the snapshots close together, and waits until their content is fixed. */

@@ -12,9 +12,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../lib/clock';
+import { PodObject } from '../../pods/podObject';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
-import { deleteIfExists, PodObject, readPod } from '../actions/pods';
+import { deleteIfExists, readPod } from '../actions/pods';
 import { readVolume } from './binding';
 import { keepTrying } from './keepTrying';
 import {

@@ -13,10 +13,10 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { PlanInputs } from '../../state/PlanInputs';
 import { listClaimUsers } from '../../watch/listClaimUsers';
 import { claimStem } from '../../watch/store/StoreIndexes';
 import { ClusterStore, FleetWatcher } from '../../watch/types';
-import { PlanInputs } from '../PlanInputs';
 
 const MAX_MESSAGE_LENGTH = 300;
 

@@ -1,4 +1,4 @@
-import { UnconfirmedError } from '../journal/RepairJournal';
+import { UnconfirmedError } from '../lib/errors';
 import { PodStartWait } from './PodStartWait';
 
 const START = Date.parse('2026-11-22T10:00:00Z');

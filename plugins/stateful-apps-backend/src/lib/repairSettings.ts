@@ -5,7 +5,7 @@ import {
   describeNearMiss,
   readNamespacesByCluster,
   withConfigProblems,
-} from '../lib/config';
+} from './config';
 
 /** `statefulApps.repair`, without the tokens of clusters. */
 export interface RepairSettings {

@@ -1,3 +1,4 @@
+import { JournalNote } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   asSentence,
@@ -5,15 +6,14 @@ import {
   judgePodStart,
   projectObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { Clock } from '../../lib/clock';
-import { UnconfirmedError } from '../journal/RepairJournal';
-import { ActionContext } from './ActionContext';
-import { PodObject } from './pods';
+import { Clock } from '../lib/clock';
+import { UnconfirmedError } from '../lib/errors';
+import { PodObject } from './podObject';
 
 /** A rehearsal cannot be cancelled. */
-export interface PodStartContext extends Partial<
-  Pick<ActionContext, 'note' | 'isCancelled'>
-> {
+export interface PodStartContext {
+  note?: (text: string, about?: Pick<JournalNote, 'code'>) => Promise<void>;
+  isCancelled?: () => Promise<boolean>;
   clock: Clock;
   inputs?: () => Pick<AppInputs, 'events'> | undefined;
 }
