@@ -10,7 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { memberHealthExtensionPoint } from '@stateful-apps/backstage-plugin-node/alpha';
 import { AppType } from './auth/AppType';
-import { DEPENDENCIES } from './dependencies';
+import { DEPENDENCIES } from './context/dependencies';
 import { systemClock } from './lib/clock';
 import { StartupRetry } from './lib/database/StartupRetry';
 import { Teardown } from './lib/Teardown';

@@ -1,5 +1,5 @@
 import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
-import { Dependencies } from './dependencies';
+import { Dependencies } from './context/dependencies';
 import { StartupRetry } from './lib/database/StartupRetry';
 import { Teardown } from './lib/Teardown';
 import { faultGauge, observeGauge } from './metrics/gauges';

@@ -1,6 +1,6 @@
 import { explainApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
-import { ActionsRegistryService } from './actionsRegistry';
+import { ActionsRegistryService } from '../context/actionsRegistry';
 import { registerForecast } from './registerForecast';
 import { registerGetApp } from './registerGetApp';
 import { registerListApps } from './registerListApps';

@@ -1,5 +1,5 @@
+import { ActionsRegistryService } from '../context/actionsRegistry';
 import { readQuery } from '../lib/http';
-import { ActionsRegistryService } from './actionsRegistry';
 import {
   FORECAST_HARMS,
   FORECAST_OUTCOMES,

@@ -1,5 +1,5 @@
 import { StatefulAppsService } from '../apps/StatefulAppsService';
-import { ActionsRegistryService } from './actionsRegistry';
+import { ActionsRegistryService } from '../context/actionsRegistry';
 import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
 
 /** The action `get-stateful-app`. */

@@ -4,7 +4,7 @@ import {
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
-import { ActionsRegistryService } from './actionsRegistry';
+import { ActionsRegistryService } from '../context/actionsRegistry';
 import { READ_ONLY_ATTRIBUTES } from './shared';
 
 /** The clusters whose apps may be missing, so that an empty list does not read as healthy. */

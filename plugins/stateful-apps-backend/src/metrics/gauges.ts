@@ -2,7 +2,7 @@ import {
   FAULT_EFFECTS,
   StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { MetricAttributes, MetricsService } from './metricsService';
+import { MetricAttributes, MetricsService } from '../context/metricsService';
 
 /**
  * The value of a gauge that is unknown or does not apply. NaN would be the

@@ -5,10 +5,10 @@ import {
   ProbeErrorKind,
   StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { MetricsService } from '../context/metricsService';
 import { appGauges, AppSources } from './appGauges';
 import { clusterGauges } from './clusterGauges';
 import { clusterAttributes, faultGauge, observeGauge } from './gauges';
-import { MetricsService } from './metricsService';
 
 // Every counter starts at 0, or Prometheus's `increase` would miss its first
 // event. `satisfies` makes the compiler check that these lists are complete.

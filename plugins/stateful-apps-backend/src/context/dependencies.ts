@@ -2,16 +2,16 @@ import { coreServices } from '@backstage/backend-plugin-api';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { notificationService } from '@backstage/plugin-notifications-node';
-import { actionsRegistryServiceRef } from './actions/actionsRegistry';
-import { backupGatewayServiceRef } from './gateway/BackupGatewayClient';
+import { actionsRegistryServiceRef } from './actionsRegistry';
+import { metricsServiceRef } from './metricsService';
+import { backupGatewayServiceRef } from '../gateway/BackupGatewayClient';
 import {
   createGatewayServiceRef,
   gatewayServiceRef,
   repairGatewayServiceRef,
-} from './gateway/serviceRefs';
-import { setupGatewayServiceRef } from './gateway/SetupGatewayClient';
-import { clockServiceRef } from './lib/clock';
-import { metricsServiceRef } from './metrics/metricsService';
+} from '../gateway/serviceRefs';
+import { setupGatewayServiceRef } from '../gateway/SetupGatewayClient';
+import { clockServiceRef } from '../lib/clock';
 
 /** The services that the plugin uses. */
 export const DEPENDENCIES = {
