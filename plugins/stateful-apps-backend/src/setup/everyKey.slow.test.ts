@@ -130,7 +130,7 @@ async function widened(data) {
     snapshots:
       config.getOptional('statefulApps.snapshots.enabled') === true &&
       readSnapshotRetention(config).last < 500,
-    history: readDuration(config, 'history.retention').ms < 499 * 86_400_000,
+    history: readDuration(config, 'history.retention') < 499 * 86_400_000,
   };
   return Object.keys(found).filter(key => found[key]);
 }

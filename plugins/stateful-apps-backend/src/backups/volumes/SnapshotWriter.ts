@@ -21,7 +21,7 @@ import { FleetWatcher } from '../../watch/types';
 import { StoredRun } from '../runs/BackupRuns';
 import { BackupState, BackupStates } from '../runs/BackupStates';
 import { isOfSet, RepairActivity } from '../runs/RepairActivity';
-import { isActive, scheduleOf, warningOf } from '../settings';
+import { isActive, scheduleOf } from '../settings';
 import { SnapshotSettings } from './settings';
 
 /** Creates and deletes the VolumeSnapshots of schedules. */
@@ -167,7 +167,7 @@ export class SnapshotWriter {
       snapshot: '',
     });
     const schedule = scheduleOf(snapshotSettings, inputs.statefulSet);
-    if (!isActive(schedule) || warningOf(schedule)) return [];
+    if (!isActive(schedule)) return [];
     const { retention } = snapshotSettings;
     const expired = expiredSnapshots(inputs, {
       installation,

@@ -12,7 +12,7 @@ jest.setTimeout(600_000);
 
 const RETENTION = { last: 2, daily: 2 };
 const DELETING = ['1h', '6h', '@daily'];
-/** Off, invalid and ambiguous. */
+/** Off or invalid. */
 const KEEPING = ['off', 'sometimes', '1M'];
 const DRIVERS: Driver[] = ['never-cuts', 'uploads', 'rejects', 'rejects-one'];
 const WAITS = [MINUTE, 31 * MINUTE, HOUR, HOUR, 7 * HOUR, 25 * HOUR];
