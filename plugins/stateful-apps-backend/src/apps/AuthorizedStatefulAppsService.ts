@@ -1,9 +1,6 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
-import {
-  AuthorizeResult,
-  PolicyDecision,
-} from '@backstage/plugin-permission-common';
+import { PolicyDecision } from '@backstage/plugin-permission-common';
 import {
   AdviceView,
   AppListView,
@@ -33,10 +30,10 @@ import { Clock } from '../lib/clock';
 import { DeletedApps } from '../leftovers/DeletedApps';
 import { CallOptions } from '../lib/http';
 import { AppStore } from '../state/AppStore';
+import { EntityPolls } from './EntityPolls';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
+import { ReaderScope, readerScope, withFixedClusters } from './readerScope';
 import {
-  AppFilter,
-  ClusterFilter,
   ClusterRequest,
   ForecastRequest,
   ListAppsRequest,
@@ -49,19 +46,12 @@ import {
   WatchLogsRequest,
 } from './StatefulAppsService';
 
-/** What a caller may see. */
-interface ReaderScope {
-  /** Whether the caller may read all apps. */
-  whole: boolean;
-  readable: AppFilter;
-  mayKnow: ClusterFilter;
-}
-
 /**
  * Limits callers to the apps that they may read, and to those apps' clusters.
  */
 export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #logs: LogsAccess;
+  readonly #polls: EntityPolls<ReaderScope>;
 
   constructor(
     private readonly options: {
@@ -87,17 +77,23 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     },
   ) {
     this.#logs = new LogsAccess(options);
+    this.#polls = new EntityPolls(options.clock);
   }
 
   async listApps(
     request: ListAppsRequest,
     options: CallOptions,
   ): Promise<AppListView> {
-    const { readable, mayKnow, couldRead } = await this.#scope(options);
-    return this.options.inner.listApps(
-      { ...request, readable, mayKnow, couldRead },
-      options,
-    );
+    const { entityRef } = request;
+    const load = async () => withFixedClusters(await this.#scope(options));
+    const list = ({ readable, mayKnow, couldRead }: ReaderScope) =>
+      this.options.inner.listApps(
+        { ...request, readable, mayKnow, couldRead },
+        options,
+      );
+    return entityRef
+      ? this.#polls.serve(entityRef, options.credentials, load, list)
+      : list(await load());
   }
 
   async getApp(ref: AppRef, options: CallOptions): Promise<AppView> {
@@ -330,57 +326,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     );
   }
 
-  /** @throws NotAllowedError if the caller may not read any app. */
-  async #scope(
-    options: CallOptions,
-  ): Promise<ReaderScope & Pick<ListAppsRequest, 'couldRead'>> {
-    const { authorizer, owners, store } = this.options;
-    const decision = await authorizer.decide(
-      statefulAppsAppReadPermission,
-      options.credentials,
-    );
-    if (decision.result === AuthorizeResult.DENY) {
-      throw new NotAllowedError(
-        `Permission denied: cannot read stateful apps. Ask your Backstage administrator for the permission ${statefulAppsAppReadPermission.name}.`,
-      );
-    }
-    if (decision.result === AuthorizeResult.ALLOW) {
-      return {
-        whole: true,
-        readable: () => true,
-        couldRead: () => true,
-        mayKnow: () => true,
-      };
-    }
-    await owners.load(store.records());
-    const readable: AppFilter = record =>
-      this.options.matches(decision, {
-        ref: record.view.ref,
-        owners: owners.of(record),
-      });
-    return {
-      whole: false,
-      readable,
-      couldRead: app => this.options.matches(decision, app),
-      mayKnow: name => this.#mayKnow(name, decision, readable),
-    };
-  }
-
-  /**
-   * A cluster is visible if the caller may read one of its apps, or any app
-   * that it could have.
-   */
-  #mayKnow(
-    cluster: string | undefined,
-    decision: PolicyDecision,
-    readable: AppFilter,
-  ): boolean {
-    if (cluster === undefined) return false;
-    const ref = { cluster, namespace: '', name: '' };
-    if (this.options.matches(decision, { ref, owners: [] })) return true;
-    for (const record of this.options.store.records()) {
-      if (record.view.ref.cluster === cluster && readable(record)) return true;
-    }
-    return false;
+  #scope({ credentials }: CallOptions): Promise<ReaderScope> {
+    return readerScope(this.options, credentials);
   }
 }

@@ -23,7 +23,6 @@ import {
   advise,
   appUidOf,
   compareServerViews,
-  detailsOf,
   drainOrder,
   forecast,
   notCheckedByForecast,
@@ -47,20 +46,10 @@ import { ClusterDirectory } from '../state/sources';
 import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
+import { AppLister } from './AppLister';
 import { ClusterForecasts } from './ClusterForecasts';
-import {
-  findIncompleteClusters,
-  progressOf,
-  selectForEntity,
-} from './entitySelection';
-import {
-  countStates,
-  decodeCursor,
-  encodeCursor,
-  matchesQuery,
-  pageOfRows,
-  visibleClusters,
-} from './query';
+import { findIncompleteClusters } from './entitySelection';
+import { decodeCursor, encodeCursor, visibleClusters } from './query';
 import {
   ClusterRequest,
   ForecastRequest,
@@ -83,6 +72,7 @@ const entrySchema = z.tuple([z.string().max(32), z.int32()]);
  */
 export class DefaultStatefulAppsService implements StatefulAppsService {
   readonly #forecasts: ClusterForecasts;
+  readonly #lister: AppLister;
 
   constructor(
     private readonly options: {
@@ -105,101 +95,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     },
   ) {
     this.#forecasts = new ClusterForecasts(options);
+    this.#lister = new AppLister(options);
   }
 
   async listApps(
     request: ListAppsRequest,
     { credentials }: CallOptions,
   ): Promise<AppListView> {
-    const { store, catalog, clock, control, entities } = this.options;
-    const past = this.options.deleted;
-    const { entityRef, states, readable, mayKnow } = request;
-    const all = [...store.records()].filter(it => readable?.(it) ?? true);
-    // Taken first, because the rows lack changes made during the catalog call.
-    const { revision } = store;
-    const directory = this.options.clusters;
-    const ofFleet = progressOf(directory);
-    const ofEach = directory
-      .statuses()
-      .map(({ name }) => ({ name, ...progressOf(directory, name) }));
-    const asked = ofEach.filter(it => request.clusters?.includes(it.name));
-    const ofAsked =
-      asked.length === 0
-        ? ofFleet
-        : {
-            asOf: asked.map(it => it.asOf).sort()[0],
-            isLoading: asked.some(it => it.isLoading),
-          };
-    const clusters = visibleClusters(directory, mayKnow);
-    // Bare pods are not apps, so callers with limited access do not see them.
-    const fleet = (mayKnow?.() ?? true) ? this.options.fleet : undefined;
-    const isListed =
-      (ofEach.length > 0 || !ofFleet.isLoading) &&
-      clusters.problems.length === 0;
-    const among = {
-      all,
-      deleted: entityRef ? past?.readable(request.couldRead) : undefined,
-      fleet,
-      progress: ofEach,
-      ...(isListed && { clusters: clusters.statuses }),
-    };
-    const {
-      records,
-      problems,
-      progress = ofAsked,
-      deleted,
-    } = entityRef
-      ? await selectForEntity(catalog, credentials, entityRef, among)
-      : { records: all, problems: [] };
-    const now = clock.now();
-    const usesOwners = request.mine || request.owners || request.search;
-    if (usesOwners) await this.options.owners.load(records);
-    const claims = request.mine && (await control.ownerClaims(credentials));
-    const searched = request.search
-      ? await entities.of(records, credentials)
-      : [];
-    const matching = records.filter((it, index) => {
-      const owners = usesOwners ? this.options.owners.of(it) : [];
-      return (
-        (!claims || owners.some(owner => claims.includes(owner))) &&
-        matchesQuery(it, request, now, owners, searched[index])
-      );
-    });
-    const rows = states?.length
-      ? matching.filter(({ summary }) => states.includes(summary.state))
-      : matching;
-    const { page, nextCursor } = pageOfRows(rows, request);
-    const [entityRefs] = await Promise.all([
-      entities.of(page, credentials),
-      usesOwners || this.options.owners.load(page),
-    ]);
-    const owners = page.map(it => [...new Set(this.options.owners.of(it))]);
-    const gone = deleted ?? (await past?.recent(request, claims));
-    const allProblems = [
-      ...clusters.problems,
-      ...problems,
-      ...(request.mine || request.owners
-        ? this.options.owners.problemsOf(records)
-        : []),
-    ];
-    return {
-      items: page.map(({ summary, view }, index) => ({
-        ...summary,
-        ...((request.details || entityRef) && { details: detailsOf(view) }),
-        entityRefs: entityRefs[index].length ? entityRefs[index] : undefined,
-        owners: owners[index].length ? owners[index] : undefined,
-      })),
-      ...(nextCursor && { nextCursor }),
-      total: rows.length,
-      ...countStates(matching.map(({ summary }) => summary)),
-      clusters: clusters.statuses,
-      revision,
-      asOf: progress.asOf,
-      ...(progress.isLoading && { loading: true }),
-      sentAt: isoTime(clock),
-      ...(allProblems.length > 0 && { problems: allProblems }),
-      ...(await past?.describeAll(gone, credentials)),
-    };
+    return this.#lister.list(request, credentials);
   }
 
   async getApp(ref: AppRef, { credentials }: CallOptions): Promise<AppView> {

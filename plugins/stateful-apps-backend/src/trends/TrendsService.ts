@@ -57,7 +57,6 @@ export class TrendsService {
     await authorizer.require(statefulAppsAppReadPermission, ref, credentials);
     const { statefulSet } = apps.record(ref);
     const { creationTimestamp = '' } = statefulSet;
-    const { readsEarlier } = await authorizer.readableSets(ref, credentials);
     const now = this.options.clock.now();
     const from = rangeStart(range, now);
     const [hours, { items }, backups] = await Promise.all([
@@ -69,12 +68,14 @@ export class TrendsService {
       ),
     ]);
     // As in the timeline, the repairs of an earlier StatefulSet belong to its owners.
-    const timeline = items.filter(
+    const own = items.filter(
       ({ lane, at }) =>
-        readsEarlier ||
-        lane !== 'action' ||
-        Date.parse(at) >= Date.parse(creationTimestamp),
+        lane !== 'action' || Date.parse(at) >= Date.parse(creationTimestamp),
     );
+    const showsAll =
+      own.length === items.length ||
+      (await authorizer.readableSets(ref, credentials)).readsEarlier;
+    const timeline = showsAll ? items : own;
     return trendsView(ref, range, now, { hours, timeline, backups });
   }
 }
