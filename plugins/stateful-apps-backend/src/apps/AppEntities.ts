@@ -47,16 +47,19 @@ export class AppEntities {
   /**
    * Entity references for each app. Those that name the app come first, because
    * they show its board.
+   *
+   * @param visible - an entity that the reader is known to see.
    */
   async of(
     records: readonly AppRecord[],
     credentials: BackstageCredentials,
+    visible?: string,
   ): Promise<string[][]> {
     try {
       return await withDeadline(
         this.options.clock,
         LIMIT_MS,
-        this.#known(records, credentials),
+        this.#known(records, credentials, visible),
       );
     } catch (error) {
       this.options.logger.warn(
@@ -96,6 +99,7 @@ export class AppEntities {
   async #known(
     records: readonly AppRecord[],
     credentials: BackstageCredentials,
+    visible: string | undefined,
   ): Promise<string[][]> {
     const claims = await this.#claims.of(records);
     const named = records.map(({ view }, index) => [
@@ -107,7 +111,9 @@ export class AppEntities {
         ...view.entityRefs,
       ]),
     ]);
-    const seen = await this.#seen(new Set(named.flat()), credentials);
+    const others = new Set(named.flat().filter(ref => ref !== visible));
+    const seen = await this.#seen(others, credentials);
+    if (visible) seen.add(visible);
     return records.map((record, index) => {
       // A described component counts before the catalog has ingested it.
       const described = describedComponent(

@@ -19,9 +19,11 @@ import {
   barePodQueries,
   clustersOfEntity,
   explainMissingApps,
+  findAnnotationErrors,
   selectAppsForEntity,
   StatefulSetCandidate,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { CreateSettings } from '../create/settings';
 import { KnownApp } from '../leftovers/KnownApps';
 import { AppRecord } from '../state/AppStore';
@@ -74,33 +76,15 @@ export function progressOf(
 const MAX_NAMES = 5;
 
 /**
- * Selects the apps that an entity's annotations name, reading the entity with
- * the caller's credentials. `problems` reports invalid annotations, names
- * without a match, and a selection of only pods without a controller.
- * `progress` covers only the clusters in which the entity can have apps.
+ * Reads an entity with the caller's credentials.
  *
- * @param among - `clusters` is absent while the clusters cannot be listed.
- * `fleet` is absent if the caller may not see pods without a controller.
  * @throws InputError, NotFoundError
  */
-export async function selectForEntity(
+export async function readEntity(
   catalog: CatalogService,
   credentials: BackstageCredentials,
   entityRef: string,
-  among: {
-    all: AppRecord[];
-    deleted?: KnownApp[];
-    fleet?: Pick<FleetWatcher, 'clusters'>;
-    clusters?: ClusterStatusView[];
-    progress: ClusterProgress[];
-  },
-): Promise<{
-  records: AppRecord[];
-  deleted?: KnownApp[];
-  problems: string[];
-  progress?: Progress;
-}> {
-  const { all, fleet, clusters } = among;
+): Promise<Entity> {
   const ref = normalize(entityRef);
   const entity = await catalog
     .getEntityByRef(ref, { credentials })
@@ -115,8 +99,43 @@ export async function selectForEntity(
       `Entity ${ref} is not in the catalog, or you do not have permission to read it.`,
     );
   }
-  const { refs, errors } = selectAppsForEntity(entity, all.map(candidateOf));
-  const deleted = selectDeleted(entity, among.deleted ?? []);
+  return entity;
+}
+
+/**
+ * Selects the readable apps that an entity's annotations name. Permissions are
+ * checked after the selection, because checking a whole fleet is slow.
+ * `problems` reports invalid annotations, names without a match, and a
+ * selection of only pods without a controller.
+ * `progress` covers only the clusters in which the entity can have apps.
+ *
+ * @param among - `clusters` is absent while the clusters cannot be listed.
+ * `fleet` is absent if the caller may not see pods without a controller.
+ */
+export async function selectForEntity(
+  entity: Entity,
+  among: {
+    all: AppRecord[];
+    readableOf: (records: AppRecord[]) => Promise<AppRecord[]>;
+    couldRead: (app: AppResource) => boolean;
+    visibleClusters: string[];
+    deleted?: KnownApp[];
+    fleet?: Pick<FleetWatcher, 'clusters'>;
+    clusters?: ClusterStatusView[];
+    progress: ClusterProgress[];
+  },
+): Promise<{
+  records: AppRecord[];
+  deleted?: KnownApp[];
+  problems: string[];
+  progress?: Progress;
+}> {
+  const { all, fleet, clusters } = among;
+  const ref = stringifyEntityRef(entity);
+  const records = await among.readableOf(named(entity, all, candidateOf));
+  const refs = records.map(({ view }) => view.ref);
+  const errors = findAnnotationErrors(entity, among.visibleClusters);
+  const deleted = selectDeleted(entity, among.deleted ?? [], among.couldRead);
   const pods = fleet && !refs.length ? await findBarePods(fleet, entity) : [];
   const bare = selectAppsForEntity(entity, pods).refs;
   const names = clustersOfEntity(entity, among.progress);
@@ -132,27 +151,46 @@ export async function selectForEntity(
         clusters,
       ),
     );
-  const selected = new Set(refs.map(stringifyAppRef));
   return {
-    records: all.filter(({ view }) => selected.has(stringifyAppRef(view.ref))),
+    records,
     deleted,
     problems: errors.map(error => `Entity ${ref}: ${error}`),
     ...(asOf && { progress: { asOf, isLoading } }),
   };
 }
 
-/** The entity's most recently deleted apps. */
-function selectDeleted(entity: Entity, apps: KnownApp[]): KnownApp[] {
-  const { refs } = selectAppsForEntity(
-    entity,
-    apps.map(({ ref, last }) => ({
-      cluster: ref.cluster,
-      statefulSet: { ...ref, ...last },
-    })),
-  );
-  const selected = new Set(refs.map(stringifyAppRef));
-  return apps
-    .filter(it => selected.has(stringifyAppRef(it.ref)))
+/** The apps that the entity's annotations select. */
+function named<App>(
+  entity: Entity,
+  apps: App[],
+  toCandidate: (app: App) => StatefulSetCandidate,
+): App[] {
+  const candidates = apps.map(toCandidate);
+  const { refs } = selectAppsForEntity(entity, candidates);
+  const ids = new Set(refs.map(stringifyAppRef));
+  const namespaces = new Set(refs.map(it => it.namespace));
+  return apps.filter((_, index) => {
+    const { cluster, statefulSet } = candidates[index];
+    const { namespace = '', name } = statefulSet;
+    // The first test spares building an ID for every app of the fleet.
+    return (
+      namespaces.has(namespace) &&
+      ids.has(stringifyAppRef({ cluster, namespace, name }))
+    );
+  });
+}
+
+/** The entity's most recently deleted apps, judged with their last known owners. */
+function selectDeleted(
+  entity: Entity,
+  apps: KnownApp[],
+  couldRead: (app: AppResource) => boolean,
+): KnownApp[] {
+  return named(entity, apps, ({ ref, last }) => ({
+    cluster: ref.cluster,
+    statefulSet: { ...ref, ...last },
+  }))
+    .filter(({ ref, last }) => couldRead({ ref, owners: last.owners }))
     .sort((a, b) => Date.parse(b.deletedAt!) - Date.parse(a.deletedAt!))
     .slice(0, MAX_NAMES);
 }
