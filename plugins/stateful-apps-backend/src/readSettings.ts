@@ -1,20 +1,24 @@
 import { Config } from '@backstage/config';
-import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
-import { readBackupSettings } from './backups/settings';
+import { configuredClusters } from '@stateful-apps/backstage-plugin-common/internal';
+import { readBackupSettings, readIntendedBackups } from './backups/settings';
 import { readSnapshotSettings } from './backups/volumes/settings';
+import { PluginContext } from './context/createContext';
 import { readCreateSettings } from './create/settings';
+import { isInMemory } from './lib/database/openDatabase';
 import { readRepairSettings } from './lib/repairSettings';
 
-/** The settings of the features that write. A feature that failed to start gives its fault as the reason for being disabled. */
-export function readSettings(
-  config: Config,
-  boundary: FaultBoundary,
-  database: { isDatabaseInMemory: boolean },
-) {
+/**
+ * The settings of the features that write. A feature that failed to start gives its fault as the reason for being disabled.
+ *
+ * @param rawConfig - still has the sections that cannot be read.
+ */
+export async function readSettings(context: PluginContext, rawConfig: Config) {
+  const { config, boundary, retry, knex } = context;
+  const isDatabaseInMemory = await retry.run(() => isInMemory(knex));
   const backupSettings = readBackupSettings(config);
   backupSettings.disabled =
     boundary.summaryOf('backup') ?? backupSettings.disabled;
-  const repairSettings = readRepairSettings(config, database);
+  const repairSettings = readRepairSettings(config, { isDatabaseInMemory });
   repairSettings.off = boundary.summaryOf('repair') ?? repairSettings.off;
   const snapshotSettings = readSnapshotSettings(config, repairSettings);
   snapshotSettings.disabled =
@@ -22,5 +26,14 @@ export function readSettings(
   const createSettings = readCreateSettings(config);
   createSettings.fault = boundary.summaryOf('create');
   createSettings.off = createSettings.fault ?? createSettings.off;
-  return { backupSettings, repairSettings, snapshotSettings, createSettings };
+  return {
+    backupSettings,
+    repairSettings,
+    snapshotSettings,
+    createSettings,
+    missesBackups: boundary.summaryOf('backup')
+      ? readIntendedBackups(rawConfig)
+      : undefined,
+    namedClusters: configuredClusters(rawConfig.getOptional('statefulApps')),
+  };
 }

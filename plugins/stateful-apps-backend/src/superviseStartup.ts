@@ -1,7 +1,5 @@
-import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
+import { Startup } from './context/createContext';
 import { Dependencies } from './context/dependencies';
-import { StartupRetry } from './lib/database/StartupRetry';
-import { Teardown } from './lib/Teardown';
 import { faultGauge, observeGauge } from './metrics/gauges';
 import { createDisabledRouter } from './setup/router';
 
@@ -13,7 +11,7 @@ import { createDisabledRouter } from './setup/router';
 export async function superviseStartup(
   deps: Dependencies,
   started: Promise<void>,
-  parts: { boundary: FaultBoundary; teardown: Teardown; retry: StartupRetry },
+  parts: Startup,
 ): Promise<void> {
   const { boundary, teardown, retry } = parts;
   const stop = () => {

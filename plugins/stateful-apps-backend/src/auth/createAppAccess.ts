@@ -29,6 +29,8 @@ export interface AppAccess {
   matches: AppMatcher;
   authorizer: AppAuthorizer;
   control: AccessControl;
+  /** Whether `permission.enabled` is true. */
+  isPolicyAsked: boolean;
 }
 
 /** Without `appType`, it registers the resource type with the permission framework. */
@@ -50,7 +52,7 @@ export function createAppAccess(options: {
 }): AppAccess {
   const graceMs = options.holdsLinks
     ? undefined
-    : readDuration(options.config, 'ownership.gracePeriod').ms;
+    : readDuration(options.config, 'ownership.gracePeriod');
   const entities = new EntityOwners(options);
   const ids = new KubernetesIds(options);
   const links = new EntityLinks({ ...options, entities, ids, graceMs });
@@ -73,5 +75,7 @@ export function createAppAccess(options: {
     recreations,
     control,
   });
-  return { owners, matches, authorizer, control };
+  const isPolicyAsked =
+    options.config.getOptionalBoolean('permission.enabled') === true;
+  return { owners, matches, authorizer, control, isPolicyAsked };
 }

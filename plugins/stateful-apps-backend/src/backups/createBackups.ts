@@ -1,27 +1,9 @@
-import {
-  AuditorService,
-  AuthService,
-  LoggerService,
-  RootConfigService,
-  SchedulerService,
-} from '@backstage/backend-plugin-api';
-import { NotificationService } from '@backstage/plugin-notifications-node';
-import {
-  BackupStore,
-  RepairGateway,
-} from '@stateful-apps/backstage-plugin-node';
-import { Knex } from 'knex';
-import { AppAuthorizer } from '../auth/AppAuthorizer';
-import { AppOwners } from '../auth/owners';
-import { BackupGateway } from '../gateway/BackupGatewayClient';
+import { BackupStore } from '@stateful-apps/backstage-plugin-node';
+import { FeatureContext } from '../auth/FeatureContext';
 import { Prunable } from '../history/retention';
-import { Clock } from '../lib/clock';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { AdminAlerts } from '../notifications/AdminAlerts';
 import { IncidentRecipients } from '../notifications/IncidentRecipients';
-import { AppLookup } from '../state/AppLookup';
-import { AppStore } from '../state/AppStore';
-import { ClusterDirectory, InputsSource } from '../state/sources';
 import { Rehearsals } from './rehearsal/Rehearsals';
 import {
   BackupStorage,
@@ -46,31 +28,17 @@ import {
 } from './startSchedules';
 import { RestoreSource } from './types';
 
-interface Options extends ScheduleOptions {
-  settings: BackupSettings;
-  repairSettings: RepairSettings;
-  /** From the extension point. */
-  backupStore?: BackupStore;
-  store: AppStore;
-  clusters: ClusterDirectory;
-  /** Whether a cluster is neither listed nor named in any setting. */
-  isRetired: (cluster: string) => boolean;
-  inputs: InputsSource;
-  owners: AppOwners;
-  incidents?: IncidentRecipients;
-  adminAlerts: AdminAlerts;
-  authorizer: AppAuthorizer;
-  backupGateway: BackupGateway;
-  repairGateway: RepairGateway;
-  notifications: NotificationService;
-  knex: Knex;
-  auditor: AuditorService;
-  auth: AuthService;
-  clock: Clock;
-  config: RootConfigService;
-  logger: LoggerService;
-  scheduler: SchedulerService;
-}
+type Options = FeatureContext &
+  ScheduleOptions & {
+    settings: BackupSettings;
+    repairSettings: RepairSettings;
+    /** From the extension point. */
+    backupStore?: BackupStore;
+    /** The clusters that any setting names. */
+    namedClusters: ReadonlySet<string>;
+    incidents: IncidentRecipients;
+    adminAlerts: AdminAlerts;
+  };
 
 export interface Backups {
   service: BackupService;
@@ -87,7 +55,9 @@ export interface Backups {
 /** Assembles backups, and starts the scheduler of backups and snapshots. If backups are disabled, the service only says why. */
 export async function createBackups(options: Options): Promise<Backups> {
   const { disabled } = options.settings;
-  const parts = { ...options, ...createRunParts(options) };
+  const isRetired = (cluster: string) =>
+    options.fleet.isUnlisted(cluster) && !options.namedClusters.has(cluster);
+  const parts = { ...options, ...createRunParts(options), isRetired };
   const consul = disabled ? undefined : await startBackups(parts);
   const { inner, forRestore, storage } = consul ?? {};
   const { memories, stop } = await startSchedules(parts, consul?.strategy);
@@ -109,23 +79,23 @@ export async function createBackups(options: Options): Promise<Backups> {
   };
 }
 
-async function startBackups(options: Options & RunParts): Promise<
+async function startBackups(
+  options: Options & RunParts & { isRetired: (cluster: string) => boolean },
+): Promise<
   Pick<Backups, 'forRestore' | 'storage' | 'stop'> & {
     inner: BackupService;
     strategy: BackupStrategy;
   }
 > {
-  const { settings, adminAlerts, clock, logger } = options;
+  const { settings, adminAlerts, apps, clock, logger } = options;
   const storage = await createBackupStorage({
     ...options,
     store: options.backupStore,
   });
   const { repository, storeError } = storage;
-  const apps = new AppLookup(options);
   const gateway = options.backupGateway;
   const parts = {
     ...options,
-    apps,
     storage,
     storeError,
     repository,

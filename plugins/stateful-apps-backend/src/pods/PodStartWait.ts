@@ -1,4 +1,3 @@
-import { JournalNote } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   asSentence,
@@ -12,7 +11,7 @@ import { PodObject } from './podObject';
 
 /** A rehearsal cannot be cancelled. */
 export interface PodStartContext {
-  note?: (text: string, about?: Pick<JournalNote, 'code'>) => Promise<void>;
+  note?: (text: string, about?: { code: 'retrying' }) => Promise<void>;
   isCancelled?: () => Promise<boolean>;
   clock: Clock;
   inputs?: () => Pick<AppInputs, 'events'> | undefined;

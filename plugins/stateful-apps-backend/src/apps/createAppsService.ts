@@ -1,0 +1,26 @@
+import { FeatureContext } from '../auth/FeatureContext';
+import { CreateSettings } from '../create/settings';
+import { DeletedApps } from '../leftovers/DeletedApps';
+import { LeftoversService } from '../leftovers/LeftoversService';
+import { AppLogs } from '../logs/AppLogs';
+import { AppEntities } from './AppEntities';
+import { AuditedStatefulAppsService } from './AuditedStatefulAppsService';
+import { AuthorizedStatefulAppsService } from './AuthorizedStatefulAppsService';
+import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
+import { StatefulAppsService } from './StatefulAppsService';
+
+/** The service audits, then authorizes each call. */
+export function createAppsService(
+  options: FeatureContext & {
+    settings: CreateSettings;
+    leftovers: LeftoversService;
+    deleted: DeletedApps;
+  },
+): StatefulAppsService {
+  const logs = new AppLogs(options);
+  options.teardown.add(() => logs.stop());
+  const entities = new AppEntities(options);
+  const inner = new DefaultStatefulAppsService({ ...options, logs, entities });
+  const authorized = new AuthorizedStatefulAppsService({ ...options, inner });
+  return new AuditedStatefulAppsService({ ...options, inner: authorized });
+}

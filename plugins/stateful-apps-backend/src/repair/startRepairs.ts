@@ -1,0 +1,95 @@
+import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { FeatureContext } from '../auth/FeatureContext';
+import { RestoreSource } from '../backups/types';
+import { PluginContext } from '../context/createContext';
+import { CreatedApps } from '../create/CreatedApps';
+import { RunningOperations } from '../create/RunningOperations';
+import { RepairSettings } from '../lib/repairSettings';
+import { AppStore } from '../state/AppStore';
+import { AuditedRepairService } from './AuditedRepairService';
+import { AuthorizedRepairService } from './AuthorizedRepairService';
+import { createRepairs } from './createRepairs';
+import { CurrentRuns } from './CurrentRuns';
+import { DefaultRepairService } from './DefaultRepairService';
+import { HostConfirmer } from './hosts/HostConfirmer';
+import { createHostRouter } from './hosts/router';
+import { NodeLeases } from './NodeLeases';
+import { RecoveryChecks } from './recovery/RecoveryChecks';
+import { RecoveryResults } from './recovery/RecoveryResults';
+import { createRecoveryRouter } from './recovery/router';
+import { RepairTraces } from './RepairTraces';
+import { createRepairRouter } from './router';
+import { expireCopies } from './volumes/expireCopies';
+import { withVolumeFacts } from './volumes/withVolumeFacts';
+import { withPodStart } from './withPodStart';
+import { withSnapshotToken } from './withSnapshotToken';
+
+/** Loads what the status of an app says about its runs. */
+export async function loadRunStatus(context: PluginContext, store: AppStore) {
+  const runs = new CurrentRuns(context);
+  // The first status of an app must already know its run.
+  await runs.refresh();
+  const traces = new RepairTraces(context);
+  const recoveries = new RecoveryResults(store);
+  const repairs = (ref: AppRef) => ({
+    ...traces.of(ref),
+    recovery: recoveries.of(ref),
+  });
+  return { runs, recoveries, repairs };
+}
+
+/** Starts the executor, unless repairs are disabled. The service audits, then authorizes each call. */
+export function startRepairs(
+  options: FeatureContext & {
+    settings: RepairSettings;
+    runs: CurrentRuns;
+    recoveries: RecoveryResults;
+    restoreSource?: RestoreSource;
+    createdApps: CreatedApps;
+    countRepair: (run: RepairRun) => void;
+  },
+) {
+  const { settings, runs, repairGateway, teardown } = options;
+  const facts = withVolumeFacts(new NodeLeases(options), options);
+  const repairs = createRepairs({
+    ...options,
+    gateway: repairGateway,
+    leases: withPodStart(withSnapshotToken(facts, options), repairGateway),
+    onRepairEnd: run => {
+      options.countRepair(run);
+      void runs.refresh();
+    },
+  });
+  teardown.add(() => repairs.executor.stop());
+  if (settings.off === undefined) {
+    repairs.executor.start();
+    runs.start();
+  }
+
+  const parts = { ...options, ...repairs };
+  const authorized = new AuthorizedRepairService({
+    ...options,
+    inner: new DefaultRepairService(parts),
+  });
+  const repairer = new AuditedRepairService({ ...options, inner: authorized });
+  const hostConfirmer = new HostConfirmer({ ...options, repairer: authorized });
+  const recoveryChecks = new RecoveryChecks({
+    ...parts,
+    results: options.recoveries,
+  });
+  return {
+    repairer,
+    recoveryChecks,
+    operations: new RunningOperations(parts),
+    memories: repairs.memories,
+    routers: [
+      createRepairRouter({ ...options, repairer }),
+      createHostRouter({ ...options, hostConfirmer }),
+      createRecoveryRouter({ ...options, recoveryChecks }),
+    ],
+    startUnattended(shutdown: AbortSignal) {
+      void recoveryChecks.runUnattended(shutdown);
+      void expireCopies(options, shutdown);
+    },
+  };
+}
