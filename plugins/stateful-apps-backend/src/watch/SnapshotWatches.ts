@@ -45,7 +45,9 @@ export class SnapshotWatches {
     const copyClaims = store.copyClaimsOf(set);
     const copy = copyClaims.length > 0 && { copyClaims };
     if (unreadable) return { items: [], unreadable, ...copy };
-    const hasClasses = this.#stateOf('volumesnapshotclasses')?.state === 'live';
+    // While the watch reconnects, storage without a class must not look usable.
+    const classes = this.#stateOf('volumesnapshotclasses')?.state;
+    const hasClasses = classes === 'live' || classes === 'stale';
     return {
       items: store.snapshotsOf(set),
       ...copy,

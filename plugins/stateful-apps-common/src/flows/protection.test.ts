@@ -157,6 +157,16 @@ describe('a snapshot schedule', () => {
     expect(protection(app).state).toBe('protected');
   });
 
+  it('covers several PVCs once the owner names the one with data', () => {
+    const { claims } = TWO_CLAIMS;
+    expect(protection(scheduled({ claims })).reason).toContain('data-volumes');
+    const app = scheduled({
+      claims,
+      metadata: annotated('data-volumes', 'data'),
+    });
+    expect(protection(app).state).toBe('protected');
+  });
+
   it.each([
     [
       'an emptyDir',

@@ -59,6 +59,8 @@ export interface SnapshotScheduleInputs {
   lastError?: string;
   /** Set if the default schedule skips the app, or a PVC with its data: what the storage lacks. */
   unsupported?: string;
+  /** The most sets that the tiers of retention keep. */
+  maxSets?: number;
 }
 
 /** The VolumeSnapshots of an app's PVCs. */

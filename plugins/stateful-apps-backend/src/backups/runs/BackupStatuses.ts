@@ -53,8 +53,10 @@ export class BackupStatuses implements BackupLookup {
     if (disabled) return { ...written, state: 'off', disabled };
     if (!schedule || schedule.parsed.type === 'off')
       return { ...written, state: 'off' };
+    const { last, daily, weekly } = settings.retention;
     return {
       ...written,
+      maxSets: last + daily + weekly,
       ...this.#knownOf(ref, set),
       ...(schedule.parsed.type === 'invalid'
         ? { state: 'invalid', error: schedule.parsed.error }

@@ -120,6 +120,28 @@ it.each(Object.keys(LACKS))(
   },
 );
 
+it('protects an app no longer once the default schedule skips it', async () => {
+  rig = await ScheduleRig.start({ enabled: true, schedule: '1h' });
+  const [whole, partly] = [rig.addApp(), rig.addApp()];
+  await rig.pass(0);
+  LACKS['no VolumeSnapshotClass'](whole);
+  delete partly.objects.persistentVolumes[1].driver;
+  await rig.repeat(2, HOUR);
+  for (const app of rig.apps)
+    expect(rig.protectionOf(app).state).toBe('unprotected');
+  expect(titles()).toEqual([]);
+});
+
+it('waits for the PersistentVolumes, which show whether the storage takes snapshots', async () => {
+  rig = await ScheduleRig.start({ enabled: true, schedule: '1h' });
+  const { objects } = rig.addApp();
+  objects.persistentVolumes = [];
+  objects.freshness.find(it => it.resource === 'persistentvolumes')!.state =
+    'loading';
+  await rig.repeat(2, MINUTE);
+  expect(rig.requests).toEqual([]);
+});
+
 it('saves the other PVCs while one is lost, and fails the run', async () => {
   rig = await ScheduleRig.start({ enabled: true, schedule: '6h' });
   const app = rig.addApp();
@@ -141,8 +163,77 @@ it('saves a new PVC before the next due time, and a stopped app too', async () =
   app.replaceClaim(CLAIMS[0], { isRestored: true });
   app.objects.statefulSet.replicas = 0;
   app.objects.pods = [];
-  await rig.pass(HOUR);
+  await rig.pass(10 * MINUTE);
   expect(app.snapshots.filter(it => it.isOfStoppedApp)).toHaveLength(2);
+});
+
+it('counts no old set for a replica that returns, and saves its PVC', async () => {
+  rig = await ScheduleRig.start();
+  const app = rig.addApp('7d');
+  const { statefulSet, pods } = app.objects;
+  await rig.pass(0);
+  statefulSet.replicas = 1;
+  app.objects.pods = pods.slice(0, 1);
+  await rig.pass(7 * 24 * HOUR);
+  statefulSet.replicas = 2;
+  app.objects.pods = pods;
+  await rig.pass(MINUTE);
+  expect(rig.protectionOf(app).state).toBe('unknown');
+  await rig.pass(10 * MINUTE);
+  expect(rig.protectionOf(app).state).toBe('protected');
+});
+
+it('makes up for the missed set when a schedule is set again', async () => {
+  rig = await ScheduleRig.start();
+  const app = rig.addApp('0 3 * * *');
+  const pause = async (ms: number) => {
+    app.schedule = 'off';
+    await rig.pass(ms);
+    app.schedule = '0 3 * * *';
+    await rig.pass(0);
+  };
+  await rig.pass(0);
+  await pause(2 * HOUR);
+  expect(setsOf(app)).toHaveLength(1);
+  await pause(30 * 24 * HOUR);
+  expect(setsOf(app)).toHaveLength(2);
+});
+
+it('keeps the sets from before a lost page, until the page is back', async () => {
+  rig = await ScheduleRig.start(ONLY_NEWEST);
+  const app = rig.addApp('1h');
+  await rig.pass(0);
+  const [good] = setsOf(app);
+  app.pageStatus = 403;
+  await rig.pass(MINUTE);
+  await rig.repeat(4, HOUR);
+  expect(setsOf(app)).toEqual([good, expect.any(String)]);
+  await rig.restartOne();
+  await rig.restartOne();
+  await rig.repeat(2, HOUR);
+  expect(setsOf(app)).toContain(good);
+  app.pageStatus = 200;
+  await rig.repeat(2, HOUR);
+  expect(setsOf(app)).toHaveLength(1);
+});
+
+it('shows sets that pile up without an alert, and deletes them once it can', async () => {
+  rig = await ScheduleRig.start(ONLY_NEWEST);
+  const app = rig.addApp('1h');
+  rig.onDelete = () => {
+    throw new Error('forbidden');
+  };
+  await rig.pass(0);
+  await rig.repeat(3, HOUR);
+  expect(rig.protectionOf(app)).toMatchObject({
+    state: 'protected',
+    reason: expect.stringContaining('4 scheduled sets exist'),
+  });
+  rig.onDelete = () => {};
+  await rig.pass(HOUR);
+  expect(setsOf(app)).toHaveLength(1);
+  expect(rig.protectionOf(app).reason).not.toContain('sets exist');
+  expect(titles()).toEqual([]);
 });
 
 it('continues the series of a StatefulSet that an operation recreates', async () => {

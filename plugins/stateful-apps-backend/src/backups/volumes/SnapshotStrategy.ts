@@ -30,6 +30,9 @@ const SETTLING_MS = 10 * 60_000;
 /** The VolumeSnapshotClasses can be unreadable for good, so their list is awaited only this long. */
 const CLASSES_MS = 30_000;
 
+/** A PVC without a snapshot waits only this long after the last set, which some storage requires. */
+const NEW_CLAIM_MS = 10 * 60_000;
+
 const NOUN = 'snapshot';
 
 /** What a tick needs of an app's objects. Ticks are frequent, so it is kept between them. */
@@ -143,15 +146,18 @@ export class SnapshotStrategy implements BackupStrategy {
     }
     if (!seen || seen.isLoading) return { known: {} };
     const { lastAt, unsupported, isSkipped } = seen;
-    const error = isSkipped ? undefined : (state.last_error ?? undefined);
-    const dueAt = isSkipped
-      ? undefined
-      : this.#awaitedAt(state, seen, schedule);
+    if (isSkipped) {
+      // Its earlier sets only get older, so they are no evidence.
+      const status = { state: 'none' } as const;
+      return { known: { status, unsupported }, alert: { status, noun: NOUN } };
+    }
+    const error = state.last_error ?? undefined;
+    const dueAt = this.#awaitedAt(state, seen, schedule);
     const status = backupStatusOf({
       lastAt,
       hasLastRunFailed: error !== undefined,
       dueAt,
-      isScheduleInvalid: !isSkipped && schedule.parsed.type === 'invalid',
+      isScheduleInvalid: schedule.parsed.type === 'invalid',
       now: clock.now(),
     });
     return {
@@ -181,7 +187,9 @@ export class SnapshotStrategy implements BackupStrategy {
 
   #earliestStart(state: BackupState, seen: Seen): number {
     const own = state.set_started_at ? Date.parse(state.set_started_at) : 0;
-    return Math.max(own, seen.startedAt) + SET_SPACING_MS;
+    const isUrgent = seen.hasNewClaim && seen.lastAt && !state.last_error;
+    const spacing = isUrgent ? NEW_CLAIM_MS : SET_SPACING_MS;
+    return Math.max(own, seen.startedAt) + spacing;
   }
 
   async #takeIfReady(turn: Turn, state: BackupState, seen: Seen) {

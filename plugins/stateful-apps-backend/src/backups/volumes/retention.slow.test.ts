@@ -61,6 +61,7 @@ function heal(app: SimulatedApp): void {
     else if (!app.claim(name)) app.replaceClaim(name);
   }
   app.restoring = undefined;
+  app.pageStatus = 200;
 }
 
 const EVENTS: Record<string, Event> = {
@@ -70,6 +71,7 @@ const EVENTS: Record<string, Event> = {
   'break the watch': app => (app.isStale = true),
   'lose a volume': (app, choice) => app.loseClaim(pick(CLAIMS, choice)),
   'empty a volume': (app, choice) => app.replaceClaim(pick(CLAIMS, choice)),
+  'lose a page': app => (app.pageStatus = 403),
   restore: (app, choice) => (app.restoring = oldSnapshot(app, choice)?.set),
   'fill a PVC': (app, choice) =>
     app.awaitSnapshot(oldSnapshot(app, choice)?.name),
@@ -109,6 +111,8 @@ function forbidding(
       present?.uid !== app.sources.get(uid) &&
       !present?.hasDataSource &&
       !isDismissed(app, claim),
+    'from before a lost page':
+      isReady && Date.parse(snapshot.takenAt!) < app.pageLostAt,
     'being restored': app.restoring === set,
     'filling a PVC': snapshots?.pendingClaims?.[0]?.sourceSnapshot === name,
     'without a clear schedule': !DELETING.includes(app.schedule!),

@@ -123,6 +123,18 @@ const noData: Rule = context => {
     : undefined;
 };
 
+/** Sets that retention leaves cost storage until someone deletes them. */
+function describeSurplus({ inputs }: AssessContext): string {
+  const { maxSets = Infinity } = inputs.snapshotSchedule ?? {};
+  const { size } = new Set(
+    inputs.snapshots?.items.flatMap(it => (it.auto ? it.set : [])),
+  );
+  // One more set exists between its creation and the next deletion.
+  return size > maxSets + 1
+    ? ` ${size} scheduled sets exist, and retention keeps at most ${maxSets}. The others are of earlier volumes or another installation, or their deletion failed.`
+    : '';
+}
+
 const covered: Rule = context => {
   const { state, saves, status } = scheduleOf(context);
   if (saves === 'backup' && state === 'active' && status?.state === 'ok')
@@ -138,7 +150,7 @@ const covered: Rule = context => {
     (policies.includes('Delete') && ', and are lost with the namespace') ||
     (policies.includes(undefined) && ', and may be lost with the namespace') ||
     '';
-  return `${found.what} cover all data. They are in this cluster${loss}.`;
+  return `${found.what} cover all data. They are in this cluster${loss}.${describeSurplus(context)}`;
 };
 
 const failing: Rule = context => {

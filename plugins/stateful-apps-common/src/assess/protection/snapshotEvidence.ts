@@ -2,9 +2,14 @@ import { ANNOTATION_SNAPSHOTS } from '../../annotations';
 import { RECENT_BACKUP_MS } from '../../fleet/query';
 import { memoize } from '../../lib/memoize';
 import { VolumeSnapshotFacts, VolumeView } from '../../model';
-import { AssessContext } from '../context';
+import { AssessContext, IdentitySlot } from '../context';
 import { isLive, timeSince } from '../contextQueries';
-import { dataClaims, dataVolumes, slotsWithData } from '../volumes/copies';
+import {
+  claimNames,
+  dataClaims,
+  dataVolumes,
+  slotsWithData,
+} from '../volumes/copies';
 import { usableSnapshots } from '../volumes/snapshots';
 
 /** Unlike other causes of unreadable snapshots, this one shows that there are none. @internal */
@@ -25,17 +30,23 @@ export const appData = memoize((context: AssessContext): AppData => {
   const all = slotsWithData(context);
   const replicas = all.filter(it => it.role === 'replica');
   const slots = replicas.length > 0 ? replicas : all;
-  const perSlot = slots.map(slot => new Set(dataClaims(context, slot)));
   const { image, dataVolumes: stated } = context.set.workload ?? {};
+  // Every mounted PVC needs a snapshot, but only the stated ones must match each other.
+  const isSplit = (slot: IdentitySlot) => {
+    const volumes = dataVolumes(context, slot).filter(
+      it => stated?.includes(it.name) ?? true,
+    );
+    return new Set(claimNames(context, slot, volumes)).size > 1;
+  };
   return {
-    claims: [...new Set(perSlot.flatMap(it => [...it]))],
+    claims: [...new Set(slots.flatMap(slot => dataClaims(context, slot)))],
     offClaims: slots
       .flatMap(slot => dataVolumes(context, slot))
       .filter(
         it =>
           it.source !== 'persistentVolumeClaim' && it.survival !== 'not-data',
       ),
-    isSplit: perSlot.some(it => it.size > 1),
+    isSplit: slots.some(isSplit),
     isInMemory:
       Boolean(image?.savesNothing) &&
       stated?.length !== 0 &&
@@ -80,14 +91,17 @@ function cover(
   return found.length === claims.length ? found : undefined;
 }
 
-/** The newest scheduled set that covers all PVCs with data, while its schedule works. */
+/** The latest set of a working schedule, if it covers all PVCs with data. An earlier set can be months old. */
 export function scheduledEvidence(
   context: AssessContext,
 ): VolumeSnapshotFacts[] | undefined {
   const { state, status } = context.inputs.snapshotSchedule ?? {};
   if (state !== 'active' || status?.state !== 'ok') return undefined;
   const scheduled = usableSnapshots(context).filter(it => it.auto);
-  for (const name of new Set(scheduled.map(it => it.set))) {
+  const latest = scheduled.filter(
+    it => !(Date.parse(it.takenAt ?? '') < Date.parse(status.lastAt ?? '')),
+  );
+  for (const name of new Set(latest.map(it => it.set))) {
     const found = cover(
       context,
       scheduled.filter(it => it.set === name),

@@ -38,8 +38,6 @@ export class ScheduleRig {
   readonly alerts: Array<{ title: string; description?: string }> = [];
   /** Each request to the cluster, such as `create www-web-0-auto-20270105-0300`. */
   readonly requests: string[] = [];
-  /** What the backends logged as an outage of the scheduler. */
-  readonly logger = mockServices.logger.mock();
   mostInFlight = 0;
   /** Called before a snapshot is deleted. */
   onDelete = (_app: SimulatedApp, _snapshot: VolumeSnapshotFacts) => {};
@@ -113,11 +111,11 @@ export class ScheduleRig {
     await this.closeDatabase();
   }
 
-  #inputsOf(app: SimulatedApp, { statuses }: Pick<Backend, 'statuses'>) {
+  #inputsOf(app: SimulatedApp, { statuses, store }: Omit<Backend, 'stop'>) {
     const inputs = app.inputs();
     const { ref, statefulSet } = inputs;
     const snapshotSchedule = statuses.snapshotScheduleOf(ref, statefulSet);
-    return { ...inputs, snapshotSchedule };
+    return { ...inputs, snapshotSchedule, previous: store.get(ref)?.view };
   }
 
   #assess(backend: Backend): void {
@@ -150,7 +148,7 @@ export class ScheduleRig {
   }
 
   async #addBackend(): Promise<void> {
-    const { clock, knex, logger, snapshots } = this;
+    const { clock, knex, snapshots } = this;
     const config = new ConfigReader({ statefulApps: { snapshots } });
     const snapshotSettings = readSnapshotSettings(config, {
       clusters: new Map([['one', ['*']]]),
@@ -165,7 +163,7 @@ export class ScheduleRig {
     const services = {
       knex,
       clock,
-      logger,
+      logger: mockServices.logger.mock(),
       auditor: { createEvent: async () => ({ success: end, fail: end }) },
       notifications: {
         send: async ({ payload }: any) => void this.alerts.push(payload),
@@ -198,7 +196,7 @@ export class ScheduleRig {
       statuses,
       snapshotSettings,
       inputs: {
-        inputsOf: ref => this.#inputsOf(this.#appOf(ref), { statuses }),
+        inputsOf: ref => this.#inputsOf(this.#appOf(ref), { statuses, store }),
       },
       volumeFacts: { addTo: async inputs => inputs },
       fleet: { clusters: () => new Map([['one', cluster as any]]) },

@@ -22,6 +22,8 @@ export class SimulatedApp {
   driver: Driver = 'works';
   /** The source of the running restore. */
   restoring?: string;
+  /** Since when the second replica has had no page. */
+  pageLostAt = NaN;
   /** The UID of the PVC that each snapshot was taken from, by the snapshot's UID. */
   readonly sources = new Map<string, string | undefined>();
   readonly objects = withSnapshots(loadFixture('web-two-identities'));
@@ -55,6 +57,14 @@ export class SimulatedApp {
     };
   }
 
+  /** The status with which the second replica answers `GET /`. */
+  set pageStatus(status: number) {
+    const { probes, pods } = this.objects;
+    Object.assign(probes.get(pods[1].uid)!, { status });
+    if (status === 200) this.pageLostAt = NaN;
+    else this.pageLostAt ||= this.clock.now();
+  }
+
   get isStale(): boolean {
     return this.#frozen !== undefined;
   }
@@ -69,10 +79,12 @@ export class SimulatedApp {
 
   inputs(): AppInputs {
     const seen = this.#frozen ?? this.objects;
+    const now = isoTime(this.clock);
+    for (const probe of seen.probes.values()) probe.at = now;
     return {
       ...seen,
       statefulSet: { ...seen.statefulSet },
-      now: isoTime(this.clock),
+      now,
     };
   }
 

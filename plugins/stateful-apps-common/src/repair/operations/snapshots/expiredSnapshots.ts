@@ -23,19 +23,21 @@ export function claimFilledFrom(
   );
 }
 
-/** Whether the watches that a deletion of snapshots depends on are current. */
+/** Whether the watches that a schedule depends on are current. The PersistentVolumes can be unreadable for good. */
 export function knowsSnapshots({
   snapshots,
   freshness,
   silentSince,
 }: AppInputs): boolean {
-  const isLive = (name: string) =>
-    freshness.some(it => it.resource === name && it.state === 'live');
+  const stateOf = (name: string) =>
+    freshness.find(it => it.resource === name)?.state;
   return (
     snapshots !== undefined &&
     !snapshots.unreadable &&
     !silentSince &&
-    ['statefulsets', 'persistentvolumeclaims'].every(isLive)
+    stateOf('statefulsets') === 'live' &&
+    stateOf('persistentvolumeclaims') === 'live' &&
+    stateOf('persistentvolumes') !== 'loading'
   );
 }
 
@@ -53,10 +55,16 @@ function beforeLosses(
   sets: readonly ScheduledSet[],
 ): ScheduledSet[] {
   const losses = findLosses(context).filter(it => !isDismissed(it));
-  const emptiedAt = Date.parse(majorityLoss(context)?.at ?? '');
+  // These volumes were emptied in place, so only the time tells their sets apart.
+  const emptiedAt = [
+    majorityLoss(context)?.at,
+    ...(context.inputs.previous?.identities ?? [])
+      .filter(it => ['EmptyVolume', 'MissingIndex'].includes(it.reason))
+      .map(it => it.since),
+  ].map(it => Date.parse(it ?? ''));
   return sets.filter(
     ({ at, snapshots }) =>
-      at < emptiedAt ||
+      emptiedAt.some(it => at < it) ||
       snapshots.some(({ claim, auto }) =>
         losses.some(it => it.name === claim && it.claim?.uid !== auto.claimUid),
       ),
@@ -91,7 +99,7 @@ export function expiredSnapshots(
     ...newestPerVolume(sets),
     // A quorum is restored only from a whole set.
     ...newestPerVolume(complete),
-    ...beforeLosses(createContext(inputs), complete),
+    ...beforeLosses(createContext(inputs), sets),
     // A snapshot that was ready once may become ready again.
     ...sets.filter(set => set.snapshots.some(it => !it.isReady)),
   ]);

@@ -29,7 +29,7 @@ export interface ScheduledSetPlan {
   mayPass?: boolean;
   /** Under the default schedule: why the app, or a PVC with its data, is skipped. */
   unsupported?: string;
-  /** Whether a PVC that it saves is in no scheduled set. */
+  /** Whether a PVC that it saves is missing from the newest scheduled set. */
   hasNewClaim?: boolean;
 }
 
@@ -43,6 +43,7 @@ interface Obstacle {
 function obstacleOf(
   subject: OperationCase,
   each: ReplicaClaim,
+  saved: ReadonlySet<string>,
 ): Obstacle | undefined {
   const { name, claim } = each;
   const { claimUsers = [] } = subject.context.inputs;
@@ -53,9 +54,9 @@ function obstacleOf(
   if (claim.deletionTimestamp)
     return { sentence: `PVC ${name} is Terminating.` };
   const shared = whyShared(subject, each);
-  return shared
-    ? { sentence: shared, isLasting: !('unknown' in claimUsers) }
-    : undefined;
+  // Only a run sees the other pods, so skipping a saved PVC would leave its old snapshot as evidence.
+  const isLasting = !('unknown' in claimUsers) && !saved.has(claim.uid);
+  return shared ? { sentence: shared, isLasting } : undefined;
 }
 
 /**
@@ -83,16 +84,17 @@ export function planScheduledSet(
       "The state of the app's volumes is unknown, because a watch is not current.";
     return { error, mayPass: true };
   }
+  const sets = scheduledSets(inputs);
+  const saved = new Set(sets[0]?.snapshots.map(it => it.auto.claimUid));
   const claims: Array<ReplicaClaim & { claim: ClaimFacts }> = [];
   const obstacles: Obstacle[] = [];
   for (const each of all) {
-    const obstacle = obstacleOf(subject, each);
+    const obstacle = obstacleOf(subject, each, saved);
     const hasData = dataClaims(context, each.slot).includes(each.name);
     if (!obstacle) claims.push({ ...each, claim: each.claim! });
     else if (hasData && (each.claim || set.replicas > 0))
       obstacles.push(obstacle);
   }
-  const sets = scheduledSets(inputs);
   const lack = obstacles.find(it => it.isLasting)?.sentence;
   const faults = obstacles.filter(it => !(isDefault && it.isLasting));
   const error = [...new Set(faults.map(it => it.sentence))].join(' ');
@@ -104,11 +106,8 @@ export function planScheduledSet(
     // Until a PVC is bound, it is unknown whether its storage can take snapshots.
     const isFault = error && !(isDefault && (lack || sets.length === 0));
     if (isFault) return problems;
-    return skip(lack ?? obstacleOf(subject, all[0])!.sentence);
+    return skip(lack ?? obstacleOf(subject, all[0], saved)!.sentence);
   }
-  const saved = new Set(
-    sets.flatMap(it => it.snapshots.map(({ auto }) => auto.claimUid)),
-  );
   // Only a run finds out whether another workload mounts a PVC that the pod template names.
   const mayBeShared = ({ template, claim }: (typeof claims)[number]) =>
     !template && Date.parse(claim.creationTimestamp ?? '') < sets[0]?.at;

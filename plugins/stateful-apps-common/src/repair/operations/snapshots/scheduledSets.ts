@@ -5,7 +5,7 @@ import { AppInputs, VolumeSnapshotFacts } from '../../../model';
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
-/** The least time between two scheduled sets. Some storage limits how often a volume gets a snapshot. */
+/** The least time between two scheduled sets, unless a PVC has none. Some storage limits how often a volume gets a snapshot. */
 export const SET_SPACING_MS = HOUR_MS;
 const CUT_MS = 30 * MINUTE_MS;
 const READY_MS = 24 * HOUR_MS;
