@@ -4,6 +4,8 @@ import {
   renderYaml,
 } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { eventually } from '../settle';
 import { ArgoApp } from './ArgoApp';
@@ -14,6 +16,18 @@ const KINDS =
 
 /** The namespace of another team's Application. */
 export const STRANGER = 'argo-stranger';
+
+/** The commands that add and remove the protection of an app that an older release created. */
+async function changelogCommands({ app }: ArgoApp): Promise<string[]> {
+  const text = await readFile(join(app.run.checkout, 'CHANGELOG.md'), 'utf8');
+  return text
+    .match(/kubectl -n <namespace> annotate statefulset,[^`]+/g)!
+    .map(it =>
+      it
+        .replace('<namespace>', app.ref.namespace)
+        .replace('<name>', app.ref.name),
+    );
+}
 
 /** A field of each object that has the app's instance label. */
 async function objects({ app, name }: ArgoApp, path = '.metadata.uid') {
@@ -118,12 +132,9 @@ export async function movedIntoGit(synced: ArgoApp): Promise<void> {
       assert.deepEqual(await objects(synced), before);
     },
   );
-  await app.step('the manual removes and adds the protection', () =>
+  await app.step('the changelog removes and adds the protection', () =>
     app.keepsPods(async () => {
-      const [add, remove] = await manualCommands(
-        synced,
-        'Protect a created app from pruning',
-      );
+      const [add, remove] = await changelogCommands(synced);
       const before = await protectedKinds(synced);
       await synced.script(remove);
       assert.deepEqual(await protectedKinds(synced), []);

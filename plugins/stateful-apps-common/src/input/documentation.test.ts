@@ -42,8 +42,12 @@ it('warns of what a downgrade deletes or changes, before its first step', () => 
   const [warnings] = readPage('upgrade.md')
     .split('## Downgrade the plugins')[1]
     .split('\n1. ');
-  expect(warnings).toMatch(/Warning:.*service tokens.*retention\.last/);
-  expect(warnings).toMatch(/Warning:.*`-datacenter`/);
+  expect(warnings).toMatch(
+    /Warning:.*delete backups.*"Downgrade" in `CHANGELOG/,
+  );
+  const changelog = readPage('../CHANGELOG.md');
+  expect(changelog).toMatch(/Warning:.*service tokens.*retention\.last/);
+  expect(changelog).toMatch(/Warning:.*`-datacenter`/);
 });
 
 it("leaves the confirmation of a pause to the plan, which knows the source's name", () => {
