@@ -75,3 +75,16 @@ it('protects an app once it is annotated, and spares the source of a Pending PVC
     }),
   );
 });
+
+it("keeps a deleted app's snapshots, and lists them among its remains", async () => {
+  const names = snapshots().map(it => it.metadata.name);
+  expect(names).toHaveLength(2);
+  driver.world.store.delete('statefulsets', 'course', 'web');
+  const url = `${driver.backends[0].url}/leftover-claims?cluster=practice&namespace=course&name=web`;
+  const deleted = await driver.until(
+    async () => (await (await fetch(url)).json()).deleted,
+    200_000,
+  );
+  expect(deleted.snapshots).toEqual(names);
+  expect(snapshots()).toHaveLength(2);
+});
