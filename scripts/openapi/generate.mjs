@@ -18,7 +18,6 @@ const BODY_TYPES = {
   AppView: 'SentAppView',
   AppStreamMessage: 'SentAppStreamMessage',
   Bytes: 'Blob',
-  DeletionChoices: "Omit<model.DeleteAppRequest, 'ref'>",
 };
 
 /** Quotes `yes` and `no`, which parsers of YAML 1.1 would read as booleans. */
@@ -57,8 +56,9 @@ ${types}`;
 
 /** Returns the content that each generated file must have. */
 export async function generate() {
-  const spec = parse(readFileSync(join(root, ROUTES), 'utf8'));
-  spec.components.schemas = withModelSchemas(spec);
+  const spec = withModelSchemas(
+    parse(readFileSync(join(root, ROUTES), 'utf8')),
+  );
   return { [SPEC]: specFile(spec), [TYPES]: await typesFile(spec) };
 }
 

@@ -32,3 +32,44 @@ test('a field gets the constraints of its type, its name and its remarks', () =>
     name: { type: 'string' },
   });
 });
+
+test('remarks narrow a number and the items of a list', () => {
+  const { properties } = toOpenApi({
+    properties: {
+      replicas: { type: 'number', remarks: '`maximum: 100`' },
+      keys: {
+        type: 'array',
+        items: { type: 'string' },
+        remarks: '`items: { minLength: 1 }`',
+      },
+    },
+  });
+  assert.deepEqual(properties, {
+    replicas: { type: 'integer', minimum: 0, maximum: 100 },
+    keys: { type: 'array', items: { type: 'string', minLength: 1 } },
+  });
+});
+
+test('a field that the backend omits is optional, and sentAt is required', () => {
+  const { properties, required } = toOpenApi({
+    required: ['name'],
+    properties: {
+      name: { type: 'string', remarks: '`omitted: if empty`' },
+      sentAt: { type: 'string' },
+    },
+  });
+  assert.deepEqual(required, ['sentAt']);
+  assert.equal(properties.name.description, 'Omitted if empty.');
+});
+
+test('the comment of a discriminator describes its alternative', () => {
+  const type = { const: 'gone', description: 'The stream ends.' };
+  assert.deepEqual(toOpenApi({ anyOf: [{ properties: { type } }] }), {
+    oneOf: [
+      {
+        description: 'The stream ends.',
+        properties: { type: { const: 'gone' } },
+      },
+    ],
+  });
+});

@@ -1,4 +1,4 @@
-import { PodOptions } from '../model/create';
+import { PodOptions } from '../model/appOptions';
 import { fill } from './addedMetadata';
 import { AppManifests, KubernetesObject } from './manifests';
 

@@ -52,7 +52,7 @@ export const ADVICE_REASONS = [
   'SamePage',
 ] as const;
 
-/** The reason code of a recommendation, stable across versions. @public */
+/** The code of a recommendation, stable across versions. @public */
 export type AdviceReason = (typeof ADVICE_REASONS)[number];
 
 /** A change that an operator can apply with kubectl. @public */

@@ -4,12 +4,16 @@ import { HealthState } from './health';
 
 /** Body of `POST /forecast`. @public */
 export type ClusterForecastRequest = NodeQuestion & {
+  /** @remarks `minLength: 1, maxLength: 253` */
   cluster: string;
-  /** Page size, 1 to 200. Default: 50. */
+  /** Page size. Default: 50. @remarks `minimum: 1, maximum: 200` */
   limit?: number;
-  /** The `nextCursor` of the previous page. */
+  /** The `nextCursor` of the previous page. @remarks `minLength: 1, maxLength: 2000` */
   cursor?: string;
-  /** What `gate` accepts, each as a finding begins, such as `shop/db=down` or `shop/db=unhealthy`. */
+  /**
+   * What `gate` accepts, each as a finding begins, such as `shop/db=down` or `shop/db=unhealthy`.
+   * @remarks `maxItems: 200, items: { maxLength: 600 }`
+   */
   accept?: string[];
 };
 

@@ -1,3 +1,4 @@
+import { AppOptions } from './appOptions';
 import { ClusterStatusView } from './fleet';
 import { AppRemains } from './leftovers';
 import { AppRef, ObjectRef } from './ref';
@@ -7,115 +8,18 @@ import { AppRef, ObjectRef } from './ref';
  * They never contain secrets.
  */
 
-/** Where each replica stores its data. @public */
-export type PersistenceOptions =
-  | { type: 'none' }
-  | { type: 'emptyDir' }
-  | {
-      type: 'claim';
-      /** Default: the cluster's default StorageClass. */
-      storageClass?: string;
-      /** A Kubernetes quantity, for example `1Gi`. */
-      size: string;
-      accessMode: 'ReadWriteOnce' | 'ReadWriteOncePod' | 'ReadWriteMany';
-    };
-
-/** Requests and limits of one container, as Kubernetes quantities. @public */
-export interface ResourceOptions {
-  requests?: { cpu?: string; memory?: string };
-  limits?: { cpu?: string; memory?: string };
-}
-
 /**
- * Runs the pods under Pod Security `restricted`.
- *
- * - `restricted`: as the image's non-root user.
- * - `arbitrary-uid`: as the user that the platform assigns, as on OpenShift.
- *
- * @public
- */
-export type PodSecurity = 'restricted' | 'arbitrary-uid';
-
-/** The options of a Consul cluster, with all defaults applied. @public */
-export interface ConsulOptions extends PodOptions {
-  /** Default: `dc1`. */
-  datacenter?: string;
-  /** Further settings of Consul, from a fixed list of keys. */
-  extraConfig?: Record<string, any>;
-  kind: 'consul';
-  preset: 'course' | 'recommended';
-  /** Odd, 1 to 9. */
-  servers: number;
-  image: string;
-  persistence: PersistenceOptions;
-  antiAffinity: {
-    type: 'required' | 'preferred' | 'off';
-    topologyKey: string;
-  };
-  /**
-   * Whether a terminating pod leaves the cluster first, and its termination
-   * grace period.
-   */
-  leave: { enabled: boolean; gracePeriodSeconds: number };
-  gossipEncryption: boolean;
-  tls: boolean;
-  acls: boolean;
-  resources: ResourceOptions;
-  /**
-   * Adds a readiness probe that queries the local server and does not depend on
-   * a leader.
-   */
-  readinessProbe: boolean;
-  podManagementPolicy: 'OrderedReady' | 'Parallel';
-  publishNotReadyAddresses: boolean;
-  /** Autopilot's `min_quorum`. `0` is Consul's default. */
-  minQuorum: number;
-  /** Value of the StatefulSet's annotation `stateful-apps.io/backup-schedule`. Default: no annotation. */
-  backupSchedule?: string;
-  /** Names of Secrets in the namespace with credentials for the registry. */
-  imagePullSecrets?: string[];
-  /** The Secret with the gossip key, after a rotation. Default: the Secret in use, or `<name>-gossip`. */
-  gossipSecret?: string;
-  /** Default: `restricted` with the preset `recommended`; with `course`, the image starts as root. */
-  podSecurity?: PodSecurity;
-}
-
-/** The content that each replica of a web app serves. @public */
-export type HtmlOptions =
-  | { source: 'generated' }
-  /** Pages by ordinal, in decimal: `{ "0": "<h1>..." }`. */
-  | { source: 'inline'; pages: Record<string, string> }
-  /** A repository that an init container clones. Each replica gets the folder of its ordinal, or everything if there are no such folders. */
-  | { source: 'git'; repository: string; ref?: string; image: string };
-
-/** The options of an nginx web app, with all defaults applied. @public */
-export interface NginxOptions extends PodOptions {
-  kind: 'nginx';
-  /** 1 to 50. */
-  replicas: number;
-  image: string;
-  html: HtmlOptions;
-  volume: Exclude<PersistenceOptions, { type: 'none' }>;
-  resources: ResourceOptions;
-  /** Names of Secrets in the namespace with credentials for the registry. */
-  imagePullSecrets?: string[];
-  /** Default: the image starts as root. */
-  podSecurity?: PodSecurity;
-}
-
-/** @public */
-export type AppOptions = ConsulOptions | NginxOptions;
-
-/**
- * Catalog metadata of a component that has no `catalog-info.yaml`. It is stored
- * as JSON on the StatefulSet, where the catalog reads it.
+ * Catalog fields for a component that has no catalog-info.yaml. They are stored
+ * as JSON on the StatefulSet, where the catalog reads them.
  *
  * @public
  */
 export interface EntityDescription {
   /** Entity reference of a group or user. */
   owner: string;
+  /** @remarks `minLength: 1, maxLength: 100` */
   title?: string;
+  /** @remarks `minLength: 1, maxLength: 500` */
   description?: string;
   /** Entity reference of a system. */
   system?: string;
@@ -124,21 +28,27 @@ export interface EntityDescription {
   tags?: string[];
 }
 
-/** @public */
+/** At most 1 MiB. @public */
 export interface CreateAppRequest {
   ref: AppRef;
-  /** The catalog entity that the StatefulSet is linked to. */
+  /** The catalog entity to link the StatefulSet to. @remarks `example: component:default/web` */
   entityRef?: string;
   /**
    * Registers the entity in the catalog from the StatefulSet. Requires an
    * `entityRef` of a component.
    */
   entity?: EntityDescription;
-  /** Owner of the app if the catalog does not have `entityRef` yet, as `kind:namespace/name`. */
+  /**
+   * The owner of the app if the catalog does not have entityRef yet. Its form is
+   * `kind:namespace/name`.
+   */
   expectedOwner?: string;
-  /** What to do if the StatefulSet exists. Default: `update`. */
+  /** What to do if the StatefulSet exists. The default is `update`. */
   ifExists?: 'update' | 'refuse';
-  /** With `ifExists: refuse`: a retry with the same ID may continue the app that it created. */
+  /**
+   * With `refuse`, a retry with the same ID may continue the app that it created.
+   * @remarks `maxLength: 128`
+   */
   taskId?: string;
   /**
    * The images that the caller did not choose. If they have the built-in default, an existing
@@ -146,8 +56,10 @@ export interface CreateAppRequest {
    */
   defaultedImages?: Array<'app' | 'git'>;
   /**
-   * The options that the caller chose, such as `servers` or `leave.enabled`. The others hold
-   * defaults, in whose place an existing app keeps its own values. Default: all in `options`.
+   * The options that the caller chose, such as `servers` or `leave.enabled`. The
+   * others hold defaults, in whose place an existing app keeps its own values. The
+   * default is all in `options`.
+   * @remarks `maxItems: 64, items: { maxLength: 64 }`
    */
   given?: string[];
   /** Consent to lose the pages on the volumes of an existing or deleted nginx. */
@@ -223,21 +135,28 @@ export interface CreateAppResult {
    * checked because the namespace does not exist yet.
    */
   notes: string[];
+  /** The object that failed, the cause, and how to continue or clean up. */
+  failure?: WriteFailure;
+}
+
+/** The object that failed, the cause, and how to continue or clean up. @public */
+export type WriteFailure = { object: ObjectRef; message: string; next: string };
+
+/** @public */
+export interface DeletionChoices {
+  /** Also deletes the PVCs, and with them the data on their volumes. */
+  deleteClaims: boolean;
   /**
-   * The object that failed, the cause, and how to continue or clean up.
-   * @remarks `$ref: WriteFailure`
+   * Accepts the loss of data that no PVC keeps. Without it, the deletion of an app
+   * without PVCs fails, unless the app serves generated pages.
    */
-  failure?: { object: ObjectRef; message: string; next: string };
+  deleteData?: boolean;
+  deleteSecrets: boolean;
 }
 
 /** @public */
-export interface DeleteAppRequest {
+export interface DeleteAppRequest extends DeletionChoices {
   ref: AppRef;
-  /** Whether to also delete the PVCs of the replicas, and their data. */
-  deleteClaims: boolean;
-  /** Accepts the loss of data that no PVC keeps. It deletes no PVC. Default: false. */
-  deleteData?: boolean;
-  deleteSecrets: boolean;
 }
 
 /** @public */
@@ -252,8 +171,7 @@ export interface DeleteAppResult {
   remains?: AppRemains;
   /** Deleted and kept objects, always including PVCs and Secrets. */
   changes: ObjectChange[];
-  /** @remarks `$ref: WriteFailure` */
-  failure?: { object: ObjectRef; message: string; next: string };
+  failure?: WriteFailure;
 }
 
 /** A StorageClass that the caller can select. @public */
@@ -368,20 +286,4 @@ export interface ChangeFacts {
   };
   /** For `scale`: whether new replicas would fail without further pages in the ConfigMap. */
   lacksPages?: boolean;
-}
-
-/** The labels, annotations and placement that a company gives its apps. @public */
-export interface PodOptions {
-  /** For all objects, pods and PVCs. Selectors are unchanged. */
-  labels?: Record<string, string>;
-  podAnnotations?: Record<string, string>;
-  nodeSelector?: Record<string, string>;
-  tolerations?: Array<{
-    key?: string;
-    operator?: 'Equal' | 'Exists';
-    value?: string;
-    effect?: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
-    tolerationSeconds?: number;
-  }>;
-  priorityClassName?: string;
 }

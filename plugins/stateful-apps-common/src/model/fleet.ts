@@ -1,10 +1,11 @@
 import { DeletedAppView } from './leftovers';
 import { BackupStatus } from './backup';
 import { AppKindName } from './detected';
-import { AppVerdict, HealthState } from './health';
+import { Checked, HealthState } from './health';
 import { Protection } from './protection';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
+import { Heartbeat, StreamError } from './streams';
 import { Survival } from './volumeView';
 
 /**
@@ -20,8 +21,8 @@ export interface AppSummary {
   /** The ID of the member health provider of an app of kind `other`, such as etcd. */
   provider?: string;
   state: HealthState;
-  /** As in {@link AppVerdict}. @remarks `$ref: Checked` */
-  checked?: AppVerdict['checked'];
+  /** As in {@link AppVerdict}. */
+  checked?: Checked;
   /**
    * The status message. Absent if the app is healthy, all replicas are ready,
    * and the message adds nothing to `canLose`.
@@ -130,15 +131,16 @@ export interface AccessView {
 
 /** Response of `GET /apps`. @public */
 export interface AppListView {
+  /** @remarks `maxItems: 200` */
   items: AppSummary[];
   /** The number of matching apps across all pages. */
   total: number;
   /**
-   * The number of apps by state, among those that the caller can read and that
-   * match every filter except the state filter.
+   * Number of apps by state, with all filters applied except state. Only apps that
+   * the caller can read count.
    */
   counts: Record<HealthState, number>;
-  /** How many of `counts.healthy` are filling up. Absent if none is. */
+  /** How many of the healthy apps are filling up. Absent if none is. @remarks `minimum: 1` */
   filling?: number;
   clusters: ClusterStatusView[];
   /** Pass this as `cursor=` to get the next page. Absent on the last page. */
@@ -148,10 +150,7 @@ export interface AppListView {
   asOf: string;
   /** As in {@link AppView}. */
   sentAt?: string;
-  /**
-   * Set while clusters are being read for the first time, so apps may be
-   * missing.
-   */
+  /** Set during the first read of the clusters, when apps may be missing. */
   loading?: boolean;
   /**
    * Why the list is incomplete, each with its fix: clusters that cannot be
@@ -160,7 +159,11 @@ export interface AppListView {
    * complete.
    */
   problems?: string[];
-  /** Deleted apps that the caller could read. With `entityRef=`: the entity's. With `mine=` or `owner=`: up to five with data, deleted outside this plugin in the last three days. Absent if there are none. */
+  /**
+   * With entityRef, the entity's deleted apps that the caller could read. With
+   * `mine` or `owner`, up to five with data, deleted outside this plugin in the
+   * last three days. Absent if there are none.
+   */
   deleted?: DeletedAppView[];
 }
 
@@ -187,6 +190,11 @@ export type FleetStreamMessage =
       clusters?: ClusterStatusView[];
       problems?: string[];
     }
-  | { type: 'heartbeat'; revision: number; asOf: string; sentAt?: string }
-  | { type: 'resync'; revision: number; reason: string }
-  | { type: 'error'; revision: number; message: string };
+  | Heartbeat
+  | {
+      /** Request the list again. */
+      type: 'resync';
+      revision: number;
+      reason: string;
+    }
+  | StreamError;

@@ -6,33 +6,61 @@ import { QuorumView } from './view';
  * A what-if scenario. Numbers are ordinals or replica counts of the
  * StatefulSet.
  *
- * - `lose-pods`: pods stop abruptly, as in a crash or a forced deletion.
- * - `delete-pods`: pods are deleted together, and terminate gracefully.
- * - `lose-node`: a host is lost permanently.
- * - `drain-node`: `kubectl drain`.
- * - `replace-nodes`: each node is drained as soon as the PodDisruptionBudgets
- *   allow, and replaced by a new one in its zone, without its local volumes.
- *   `nodeSelector` is as for `kubectl -l`, or a map of labels. `node` names one
- *   node instead. Default: all nodes.
- * - `zone-outage`: a zone's nodes are unreachable, and return with their disks.
- * - `scale`: `kubectl scale`.
- * - `roll-out`: `kubectl rollout restart`.
- *
  * @public
  */
 export type ForecastQuestion =
-  | { type: 'lose-pods'; ordinals: number[] }
-  | { type: 'delete-pods'; ordinals: number[] }
-  | { type: 'lose-node'; node: string }
-  | { type: 'drain-node'; node: string }
-  | { type: 'scale'; replicas: number }
-  | { type: 'roll-out' }
   | {
+      /** Several pods stop at once: they crash or are force-deleted. */
+      type: 'lose-pods';
+      /** @remarks `minItems: 1, maxItems: 100` */
+      ordinals: number[];
+    }
+  | {
+      /** Several pods stop at once: they terminate gracefully. */
+      type: 'delete-pods';
+      /** @remarks `minItems: 1, maxItems: 100` */
+      ordinals: number[];
+    }
+  | {
+      /** A node is lost permanently. */
+      type: 'lose-node';
+      /** @remarks `maxLength: 253, format: dns-subdomain` */
+      node: string;
+    }
+  | {
+      /** A node is drained with kubectl drain. */
+      type: 'drain-node';
+      /** @remarks `maxLength: 253, format: dns-subdomain` */
+      node: string;
+    }
+  | {
+      type: 'scale';
+      /** @remarks `maximum: 100` */
+      replicas: number;
+    }
+  | {
+      /** All pods are replaced, as kubectl rollout restart does. */
+      type: 'roll-out';
+    }
+  | {
+      /**
+       * Each node is drained as soon as the PodDisruptionBudgets allow, and replaced by a
+       * new one in its zone, without its local volumes. Default: all nodes.
+       */
       type: 'replace-nodes';
-      nodeSelector?: string | Record<string, string>;
+      nodeSelector?: NodeSelector;
+      /** Names one node, instead of `nodeSelector`. @remarks `maxLength: 253, format: dns-subdomain` */
       node?: string;
     }
-  | { type: 'zone-outage'; zone: string };
+  | {
+      /** A zone's nodes are unreachable, and return with their disks. */
+      type: 'zone-outage';
+      /** @remarks `minLength: 1, maxLength: 63` */
+      zone: string;
+    };
+
+/** A label selector as for kubectl -l, or a map of labels. @public */
+export type NodeSelector = string | Record<string, string>;
 
 /** A scenario that affects nodes, and so can be asked of a whole cluster. @public */
 export type NodeQuestion = Extract<

@@ -2,9 +2,8 @@ import { FailureMode } from './failureModes';
 import { RepairRequest } from './repairRequest';
 
 /**
- * The health scale, from best to worst. `unknown` ranks below `healing`, so an
- * app that could not be checked never looks better than an app that is
- * recovering.
+ * From best to worst. `unknown` ranks below `healing`, so an app that could not
+ * be checked never looks better than an app that is recovering.
  *
  * @public
  */
@@ -103,19 +102,25 @@ export interface Verdict {
 /** The status of a whole app. @public */
 export interface AppVerdict extends Verdict {
   /**
-   * Set if only the duration of an outage requires action: the status without
-   * that rule. A caller that waits for a recovery decides by this.
+   * Set if only the duration of an outage requires action. It is the status without
+   * that rule, by which a waiting caller decides.
    */
-  escalatedFrom?: { state: HealthState; reason: FailureMode };
+  escalatedFrom?: {
+    state: HealthState;
+    /** @remarks `type: string, pattern: '^[A-Z][A-Za-z]*$'` */
+    reason: FailureMode;
+  };
+  /** @remarks `type: string, pattern: '^[A-Z][A-Za-z]*$'` */
   reason: FailureMode;
-  /**
-   * What the status rests on, in any state. Absent for the kinds `consul` and
-   * `web`, which are always queried, and if the assessment failed.
-   *
-   * - `members`: also what the replicas report. This applies to Patroni and to
-   *   apps whose member health provider can check them.
-   * - `pods`: only what Kubernetes reports. The state `healthy` is then shown as
-   *   Pods ready.
-   */
-  checked?: 'pods' | 'members';
+  checked?: Checked;
 }
+
+/**
+ * What the status rests on. With `pods`, the app itself is not queried, and the
+ * state `healthy` is shown as Pods ready. Omitted for the kinds `consul` and
+ * `web`, which are always queried. It is also omitted if the assessment failed.
+ * `members` applies to Patroni, and to apps that a member health provider checks.
+ *
+ * @public
+ */
+export type Checked = 'pods' | 'members';

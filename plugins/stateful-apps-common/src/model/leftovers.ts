@@ -5,12 +5,15 @@ import { ClaimView } from './volumeView';
 export interface DeletedSetView {
   /** The name is inferred from the names and labels of the PVCs. */
   ref: AppRef;
+  /** @remarks `items: { required: [name], properties: { name: { type: string } } }` */
   claims: ClaimView[];
-  /** The newest 100, newest first. Absent if there are none. */
+  /** The newest 100 VolumeSnapshots, newest first. */
   snapshots?: Array<{
     name: string;
     claim: string;
+    /** @remarks `type: string` */
     takenAt?: string;
+    /** @remarks `type: number` */
     bytes?: number;
   }>;
   /** What deleting the PVCs destroys. Show it before the command. */
@@ -22,7 +25,7 @@ export interface DeletedSetView {
 /** Response of `GET /leftover-claims`. @public */
 export interface LeftoverClaimsView {
   items: DeletedSetView[];
-  /** Why the list may be incomplete, one sentence each. */
+  /** Why the list may be incomplete. */
   problems: string[];
   /** Set if the request names the cluster, namespace and name of an app whose deletion the backend has seen. */
   deleted?: DeletedAppView;

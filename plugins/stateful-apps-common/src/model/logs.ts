@@ -1,3 +1,5 @@
+import { StreamError } from './streams';
+
 /**
  * One log line of a container, or a note that the container started or stopped.
  *
@@ -48,24 +50,40 @@ export interface LogsView {
  * Messages of an app's log stream. Each has the revision from which to resume
  * (`?after=`).
  *
- * - `entries`: new lines, roughly sorted by time; lines of a container that was
- * unreachable can arrive late. `leftOut` counts lines that were dropped because
- * they arrived too fast. `sources` is set in the first message and when it
- * changes.
- * - `resync`: the lines since `after` are no longer available. Request the logs
- * again.
- *
  * @public
  */
 export type LogStreamMessage =
   | {
       type: 'entries';
       revision: number;
+      /**
+       * Roughly sorted by time. Lines from a container that was unreachable may arrive
+       * later.
+       */
       entries: LogEntry[];
+      /**
+       * Number of earlier entries that were skipped because the client read too slowly.
+       * @remarks `minimum: 1`
+       */
       leftOut?: number;
+      /** All sources, sent when one changes. */
       sources?: LogSourceView[];
     }
-  | { type: 'heartbeat'; revision: number }
-  | { type: 'resync'; revision: number; reason: string }
-  | { type: 'gone'; revision: number; reason: string }
-  | { type: 'error'; revision: number; message: string };
+  | {
+      /** No new lines. */
+      type: 'heartbeat';
+      revision: number;
+    }
+  | {
+      /** Request the logs again. */
+      type: 'resync';
+      revision: number;
+      reason: string;
+    }
+  | {
+      /** The StatefulSet was deleted; the stream ends. */
+      type: 'gone';
+      revision: number;
+      reason: string;
+    }
+  | StreamError;

@@ -53,6 +53,7 @@ export interface ObjectRef {
 export interface AppAddress {
   service: string;
   scheme: 'http' | 'https';
+  /** @remarks `type: integer` */
   port: number;
   /** Set if `port` is that of the pods, which the Service need not list. */
   isHeadless?: true;

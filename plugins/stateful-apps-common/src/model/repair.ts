@@ -1,5 +1,6 @@
+import { AppOptions } from './appOptions';
 import { BackupView } from './backup';
-import { AppOptions, ObjectChange } from './create';
+import { ObjectChange } from './create';
 import { Evidence } from './health';
 import { UnconfirmedHost } from './hostConfirmation';
 import { RaftMark } from './raftRecord';

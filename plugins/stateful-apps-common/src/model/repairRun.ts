@@ -133,32 +133,43 @@ export interface RepairRun {
 /** Body of `POST /apps/{cluster}/{namespace}/{name}/repairs`. @public */
 export interface RepairApproval {
   /**
-   * A UUID for the new repair. Repeating an approval with the same ID returns
-   * the same repair, so it is safe to retry.
+   * ID of the new repair. Generated if omitted. Repeating an approval with the same
+   * ID returns the same repair.
+   * @remarks `format: uuid`
    */
   id?: string;
   request: RepairRequest;
   /**
-   * ID of the reviewed plan. The approval is refused if the plan has changed.
+   * ID of the reviewed plan. No other plan is run. The approval is refused if the
+   * plan has changed.
    */
   planId: string;
   /**
-   * `expiresAt` of the reviewed plan. An expired plan must be reviewed again.
+   * Expiry of the reviewed plan; request the plan again after this time. A value
+   * beyond a plan's maximum lifetime is refused.
    */
   expiresAt: string;
-  /** Name of the StatefulSet, typed by the approver. */
+  /** Name of the StatefulSet, typed by the approver. @remarks `maxLength: 253` */
   name: string;
-  /** Whether the approver accepts the plan's `loss`, and its risks of a loss. Default: false. */
+  /** Must be true if the plan has a `loss`, or a risk with `isLoss`. */
   acceptsLoss?: boolean;
   /**
-   * Accepts the loss of a later leader's entries. Required if the plan has
-   * `loss.isSurvivorStale`.
+   * Accepts that a later leader wrote entries that no surviving server has, or that
+   * the survivor's log is hidden. Required if the plan has loss.isSurvivorStale.
    */
   acceptsStaleSurvivor?: boolean;
-  /** Confirms the restore of a backup of another app or owner. Required if the plan has `loss.isForeignBackup`. */
+  /**
+   * Confirms a backup of another app or owner. Required if the plan has
+   * loss.isForeignBackup.
+   */
   acceptsForeignBackup?: boolean;
-  /** The codes of the accepted `risks`, including all with `isRequired`. Default: none. */
+  /**
+   * The codes of the accepted risks, including all with isRequired. Absent means
+   * none.
+   * @remarks `maxItems: 32, items: { maxLength: 64 }`
+   */
   acceptsRisks?: string[];
+  /** @remarks `minLength: 1, maxLength: 500` */
   reason: string;
 }
 

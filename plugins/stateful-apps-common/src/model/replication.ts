@@ -35,9 +35,9 @@ export interface RoleView {
   /** `primary`, `replica`, or labels such as `db-active=true`. */
   name: string;
   isPrimary?: true;
-  /** Only for Patroni, like `lagBytes`. */
+  /** Only for Patroni, like `lagBytes`. @remarks `type: integer` */
   timeline?: number;
-  /** Pods report at different moments, so it can include ten seconds of writes. */
+  /** Pods report at different moments, so it can include ten seconds of writes. @remarks `type: integer` */
   lagBytes?: number;
 }
 
@@ -67,6 +67,7 @@ export interface SiblingFacts {
 /** @public */
 export interface SiblingView {
   name: string;
+  /** @remarks `type: integer` */
   readyPods: number;
   /** Set if the caller may read that app. */
   isReadable?: true;
@@ -80,9 +81,13 @@ export type DescriptionSource =
 export interface AppDescription {
   /** The replicas, with those of siblings that share its votes or its data. */
   members: number;
+  /** @remarks `additionalProperties: true` */
   votes?: { value: boolean; source: DescriptionSource };
-  /** What each replica has. With `own`, no replica has another's data. */
+  /**
+   * What each replica has. With `own`, no replica has another's data.
+   * @remarks `additionalProperties: true`
+   */
   data?: { value: 'all' | 'part' | 'own' | 'none'; source: DescriptionSource };
-  /** The volumes that hold the data. */
+  /** The volumes that hold the data. @remarks `additionalProperties: true` */
   volumes?: { value: string[]; source: DescriptionSource };
 }

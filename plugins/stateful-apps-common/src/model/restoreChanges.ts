@@ -35,14 +35,16 @@ export interface RestoreWarning {
   names?: string[];
 }
 
+/** @public */
+export type ChangeTotals = { added: number; changed: number; removed: number };
+
 /** What a restore does to the records of one type. @public */
 export interface RecordChanges {
   /** As in `SnapshotCounts`, such as `tokens` or `services`. @remarks `example: tokens` */
   type: string;
   /** The type's name for display. */
   title: string;
-  /** @remarks `$ref: ChangeTotals` */
-  totals: { added: number; changed: number; removed: number };
+  totals: ChangeTotals;
   /**
    * The first records of each kind of change that have a name. Never holds a
    * secret. Absent if the caller may not see names.
@@ -54,11 +56,8 @@ export interface RecordChanges {
 export interface RestoreChanges {
   /** The most dangerous first. */
   warnings: RestoreWarning[];
-  /**
-   * Without the locked keys that a restore of selected keys leaves alone.
-   * @remarks `$ref: ChangeTotals`
-   */
-  keys: { added: number; changed: number; removed: number };
+  /** Without the locked keys that a restore of selected keys leaves alone. */
+  keys: ChangeTotals;
   /** The types besides keys that differ. Empty for a restore of selected keys. */
   records: RecordChanges[];
   /** Set if the caller may neither restore nor download the backup, and so gets only counts. */

@@ -1,13 +1,14 @@
-import { AdviceCounts, AdviceReason, AdviceSource } from './advice';
+import { AdviceCounts, AdviceReason } from './advice';
 import { BackupStatus } from './backup';
 import { Protection } from './protection';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
 import { MemberHealthView } from './memberHealth';
 import { OperationView } from './operation';
-import { AppAddress, AppRef } from './ref';
+import { AppRef } from './ref';
 import { AppDescription, RoleView, SiblingView } from './replication';
 import { ResourceFreshness } from './resources';
+import { SetView } from './setView';
 import { SnapshotsView } from './snapshots';
 import { ClaimView, Survival, VolumeView } from './volumeView';
 
@@ -41,7 +42,10 @@ export interface PodView {
   /** The deletion deadline, if the pod is being deleted. */
   deletionAt?: string;
   ip?: string;
-  /** Which of the StatefulSet's revisions the pod has. */
+  /**
+   * Which of the StatefulSet's revisions the pod has.
+   * @remarks `omitted: if the StatefulSet has only one revision, enum: [current, update, other]`
+   */
   revision: 'current' | 'update' | 'only' | 'other';
   containers: string[];
 }
@@ -56,6 +60,7 @@ export interface PlaceView {
 
 /** Whether a replica's DNS name (see `dnsNameOf`) resolves. @public */
 export interface DnsView {
+  /** @remarks `enum: ['no', unknown]` */
   resolvable: 'yes' | 'no' | 'unknown';
   /** Why, in one sentence, unless `yes`. */
   why?: string;
@@ -63,8 +68,9 @@ export interface DnsView {
 
 /** @public */
 export interface MemberView {
+  /** @remarks `omitted: if it equals the replica's name` */
   name: string;
-  /** The gossip address. Absent if it is the IP of the replica's pod. */
+  /** The gossip address. Omitted if it equals the pod's IP. */
   address?: string;
   nodeId?: string;
   role: 'server' | 'client';
@@ -73,6 +79,7 @@ export interface MemberView {
   voter?: boolean;
   lastIndex?: number;
   lastTerm?: number;
+  /** @remarks `type: number, minimum: 0` */
   lastContactMs?: number;
   build?: string;
   /** Ordinals of the servers that see this member alive. */
@@ -104,10 +111,11 @@ export interface PageView {
   probedAt?: string;
 }
 
-/** @public */
+/** @remarks `additionalProperties: true` @public */
 export interface ReplacementView {
   at: string;
   fromUid: string;
+  /** @remarks `omitted: in a replica's view if it is the current pod` */
   toUid: string;
   claim: 'same' | 'new' | 'none' | 'unknown';
   nodeId: 'same' | 'new' | 'unknown';
@@ -120,7 +128,9 @@ export interface ReplacementView {
  * @public
  */
 export interface TurnView {
+  /** @remarks `minimum: 1` */
   at: number;
+  /** @remarks `minimum: 1` */
   of: number;
 }
 
@@ -130,7 +140,7 @@ export interface IdentityView {
   /** Name of the pod, whether it exists or not. */
   name: string;
   state: HealthState;
-  /** The reason code of the state. */
+  /** The reason code of the state. @remarks `pattern: '^[A-Z][A-Za-z]*$'` */
   reason: string;
   /** The status message of the replica. */
   sentence: string;
@@ -145,88 +155,39 @@ export interface IdentityView {
   wait?: WaitView;
   /** The output of the failing probe. Only for callers who may read the app's logs. */
   probeOutput?: string;
-  /** `condemned`: beyond `spec.replicas`, and about to be removed. */
+  /**
+   * `condemned`: beyond `spec.replicas`, and about to be removed.
+   * @remarks `omitted: for a regular replica, enum: [condemned]`
+   */
   role: 'replica' | 'condemned';
   /** Absent if the replica has no pod. */
   pod?: PodView;
   place?: PlaceView;
+  /** @remarks `omitted: if the DNS name resolves` */
   dns: DnsView;
   /** What it is waiting for in an ordered rollout. */
   waitsFor?: string;
-  /** Its position in the rollout. Absent if no rollout will update it. */
+  /**
+   * Position among the pods that the rollout has yet to update. The pod at 1 is
+   * next. Absent if no rollout will update it.
+   */
   turn?: TurnView;
   volumes: VolumeView[];
   /**
-   * What the replica reports about its data. Absent if unknown.
-   *
-   * - `present`: it has data, which may be outdated.
-   * - `only-copy`: no other voter of the Consul cluster has the data.
-   * - `empty`: it has no Raft log.
-   * - `started-empty`: its cluster formed without the earlier data.
+   * What the replica reports about its data. Absent if unknown. `present` data may
+   * be outdated. `started-empty`: its cluster formed without the earlier data.
+   * `only-copy`: no other voter of the Consul cluster has the data. `empty`: it has
+   * no Raft log.
    */
   data?: 'present' | 'only-copy' | 'empty' | 'started-empty';
   member?: MemberView;
   page?: PageView;
   /** Set if the app has a member health provider. */
   health?: MemberHealthView;
-  /** Absent unless the pod's labels or Patroni's annotation show one. */
+  /** The role that the pod's labels or Patroni's annotation show. */
   appRole?: RoleView;
   /** The latest replacement. */
   replaced?: ReplacementView;
-}
-
-/**
- * Whether one node failure can take down several pods.
- *
- * - `kept`: a required scheduling rule keeps them on different nodes.
- * - `by-chance`: they are on different nodes, but nothing enforces that.
- * - `shared`: some pods share a node.
- *
- * @public
- */
-export interface ApartView {
-  verdict: 'kept' | 'by-chance' | 'shared';
-  sentence: string;
-}
-
-/** @public */
-export interface SetView {
-  replicas: number;
-  readyReplicas: number;
-  startOrdinal: number;
-  /** Absent if it is Kubernetes' default, `OrderedReady`. */
-  podManagementPolicy?: 'Parallel';
-  /** Absent if it is Kubernetes' default, `RollingUpdate`. */
-  updateStrategy?: 'OnDelete';
-  /** An update strategy that the plugin does not support, such as `Recreate`. */
-  unknownStrategy?: string;
-  /** The tool that manages the StatefulSet. */
-  source?: AdviceSource;
-  partition?: number;
-  /** `persistentVolumeClaimRetentionPolicy`. Absent if both fields are the default, `Retain`. */
-  claimRetention?: {
-    whenDeleted: 'Retain' | 'Delete';
-    whenScaled: 'Retain' | 'Delete';
-  };
-  currentRevision?: string;
-  /** Absent if it is the current one. */
-  updateRevision?: string;
-  /** A summary of the rollout. Absent if none is in progress. */
-  rollout?: string;
-  service: string;
-  /** Set if this plugin created the app, and so can change and delete it. */
-  isCreated?: true;
-  /** Absent if no Service or port of the app is known. */
-  address?: AppAddress;
-  /** `unknown` without permission to list Services. */
-  serviceHeadless: 'yes' | 'no' | 'missing' | 'unknown';
-  /**
-   * The PodDisruptionBudgets that cover its pods, with the disruptions that
-   * each currently allows.
-   */
-  budgets: Array<{ name: string; disruptionsAllowed: number }>;
-  /** Absent for a single pod, or if the scheduling rules are unknown. */
-  apart?: ApartView;
 }
 
 /** The quorum of a Consul cluster, or of an app with a member health provider. @public */
@@ -257,9 +218,9 @@ export interface QuorumView {
 export interface AppView {
   ref: AppRef;
   kind: AppKindName;
-  /** Kind `other`: the ID of its member health provider, such as `etcd`. */
+  /** The ID of the member health provider of an app of kind `other`, such as etcd. */
   provider?: string;
-  /** Increases with each change of this app. Never `0`. */
+  /** Increases with each change of this app. Never `0`. @remarks `minimum: 1` */
   revision: number;
   /** When the data was current, ISO 8601. */
   asOf: string;
@@ -269,12 +230,18 @@ export interface AppView {
    */
   sentAt?: string;
   verdict: AppVerdict;
-  /** Absent unless a run disturbs the app or has left something behind. */
+  /** The run that is in progress or has left something behind. */
   operation?: OperationView;
   set: SetView;
-  /** Absent if there are none. */
+  /**
+   * StatefulSets that share a client Service, a PDB or a peer list with the app.
+   * Absent if there are none.
+   */
   siblings?: SiblingView[];
-  /** Only for an app that the plugin does not query. */
+  /**
+   * How the replicas of an app that the plugin does not query relate. An absent
+   * fact is unknown.
+   */
   description?: AppDescription;
   quorum?: QuorumView;
   /**
@@ -283,78 +250,75 @@ export interface AppView {
    */
   certificateExpiresAt?: string;
   identities: IdentityView[];
-  /** Members that are not replicas, as `consul members` lists them. */
+  /** Members that match no replica. @remarks `omitted: if empty, minItems: 1` */
   otherMembers: MemberView[];
-  /** PVCs of ordinals that no longer exist. */
+  /**
+   * PVCs of ordinals that no longer exist, and those that a restore set aside.
+   * @remarks `omitted: if empty, minItems: 1`
+   */
   leftoverClaims: ClaimView[];
-  /** A fixed list for each kind of app. Keys and tokens are shown only as `set`. */
+  /**
+   * A fixed list for each kind of app. Keys and tokens are shown only as `set`.
+   * @remarks `omitted: if empty, minItems: 1`
+   */
   settings: DetectedSetting[];
-  /** Resources that are not live, and why; empty when all are. */
+  /** Resources whose data is not live, with the reason. @remarks `omitted: if empty, minItems: 1` */
   notLive: ResourceFreshness[];
   /** Why members were not queried. */
   probingOff?: string;
   /** Why disk usage is unknown. */
   usageUnknown?: string;
   /**
-   * Entities that reference the app in their annotations, and entities that the
-   * StatefulSet is linked to, if the caller can see them in the catalog.
-   * Streams do not query the catalog and have only the linked entities, whether
-   * or not they exist, so keep the value from the initial load.
+   * Entities whose annotations select the app, and entities that the StatefulSet is
+   * linked to, if the caller can read them in the catalog. Streams have only the
+   * linked entities, whether or not they exist.
+   * @remarks `omitted: if empty, minItems: 1`
    */
   entityRefs: string[];
   /**
    * Entities that the StatefulSet is linked to, whether or not they exist. Only
-   * their owners are notified of changes. Absent if it equals `entityRefs`, as
-   * in streams.
+   * their owners are notified of changes. Omitted if equal to entityRefs.
    */
   pointedAt?: string[];
   /**
-   * The number of the newest timeline entry. When it changes, reload the
+   * Sequence number of the newest timeline entry. When it changes, reload the
    * timeline.
    */
   timeline?: number;
-  /**
-   * The number of recommendations. Absent if they were not checked. The details
-   * have their own route.
-   */
+  /** Number of recommendations by severity. Absent if they were not checked. */
   advice?: AdviceCounts;
   /** The recommendations that `advice` counts. Absent if there are none. */
   adviceReasons?: AdviceReason[];
-  /** For an app that replicates: on how many separate disks its ready replicas keep the data. Absent below 2. */
+  /**
+   * On how many separate disks the ready replicas keep the data, if on several.
+   * @remarks `type: integer`
+   */
   copies?: number;
   /** For an app without replicas: the durability of the PVCs that it keeps. */
   keptStorage?: Survival;
-  /** Set if the StatefulSet is known to have no revision to roll back to. */
+  /** There is no revision to roll back to. */
   hasOneRevision?: true;
   /** The backend sets it for every app. */
   protection?: Protection;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
   snapshots?: SnapshotsView;
-  /** Set if some data is on one replica only, and has no known snapshot or backup. */
+  /**
+   * Some data has one copy, or none that outlives its pod, and no snapshot or
+   * backup from the last 30 days.
+   */
   hasSingleCopy?: true;
-  /** Set if it is unknown whether the data has a second copy. */
+  /** It is unknown whether the data has a second copy. */
   hasUnknownCopies?: true;
-  /** Set if `stateful-apps.io/snapshots` or its default names a backup tool. */
+  /** The annotation stateful-apps.io/snapshots, or its default, names a backup tool. */
   hasBackupTool?: true;
 }
 
 /** An entry of `GET /apps/{cluster}/{namespace}/{name}/history`. @public */
 export interface HistoryView {
+  /** @remarks `maxItems: 200, items: { additionalProperties: true, required: [ordinal, at, fromUid, toUid, claim, nodeId] }` */
   items: Array<{ ordinal: number } & ReplacementView>;
 }
-
-/**
- * Messages of the event stream of one app. Each carries the revision by which
- * to resume (`?after=`). `asOf` and `sentAt` are as in {@link AppView}.
- *
- * @public
- */
-export type AppStreamMessage =
-  | { type: 'view'; revision: number; view: AppView }
-  | { type: 'heartbeat'; revision: number; asOf: string; sentAt?: string }
-  | { type: 'gone'; revision: number; reason: string }
-  | { type: 'error'; revision: number; message: string };
 
 /**
  * The DNS name of a replica, without the cluster domain. Without a governing

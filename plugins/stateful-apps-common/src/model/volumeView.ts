@@ -29,18 +29,24 @@ export interface ClaimResizeView {
 
 /** @public */
 export interface ClaimView {
+  /** @remarks `omitted: "if it is the volume's name, a dash and the pod's name"` */
   name: string;
+  /** The backend does not send it, because UIDs do not compress. */
+  uid?: string;
   phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown' | 'Missing';
   /** Why it is not bound. */
   why?: string;
-  /** Set if the PVC is missing only because Kubernetes creates it with the next pod. */
+  /**
+   * The PVC is missing, which is expected, because Kubernetes creates it with the
+   * next pod.
+   */
   comesWithPod?: boolean;
-  /** Absent if it equals `actualBytes`. */
+  /** Omitted if it equals actualBytes. */
   requestedBytes?: number;
   actualBytes?: number;
-  /** Absent unless `requestedBytes` exceeds `actualBytes`. */
+  /** Omitted unless requestedBytes exceeds actualBytes. @remarks `additionalProperties: true` */
   resize?: ClaimResizeView;
-  /** The size in `volumeClaimTemplates`. Absent if the PVC has or requests it. */
+  /** The size in volumeClaimTemplates, if the PVC differs. */
   templateBytes?: number;
   storageClass?: string;
   accessModes?: string[];
@@ -49,13 +55,18 @@ export interface ClaimView {
   /** Nodes or zones that the bound volume can be used from. */
   pinnedTo?: string[];
   deletionAt?: string;
-  /** For a leftover PVC: when it was created, ISO 8601. */
+  /** For a leftover PVC, when it was created. */
   createdAt?: string;
-  /** Only for a volume that a restore has replaced: the set whose restore brings it back. */
+  /** For a volume that a restore has replaced, the set whose restore brings it back. */
   replacedIn?: string;
 }
 
-/** @public */
+/**
+ * If no volume covers the app's data directory, that directory appears with the
+ * source `container` and has only name, source and survival.
+ *
+ * @public
+ */
 export interface VolumeView {
   /** Name of the pod's volume; for a path without a volume, that path. */
   name: string;
@@ -63,7 +74,10 @@ export interface VolumeView {
   /** Volume source as in the API, or `container` for a path that no volume covers. */
   source: string;
   survival: Survival;
-  /** One sentence on what a restart, a pod loss and a node loss cost. */
+  /**
+   * One sentence on what a restart, a pod loss and a node loss cost.
+   * @remarks `omitted: for a plain container directory`
+   */
   sentence: string;
   /** Set if the volume is only assumed to survive its node, because its CSI driver is not known. */
   isSurvivalAssumed?: true;
@@ -76,7 +90,7 @@ export interface VolumeView {
   inodes?: number;
   /** The percentage of the capacity that is not available. Only for writable PVCs. */
   usedPercent?: number;
-  /** Set if the figures are those of a disk that is much larger than the PVC. */
+  /** The figures are those of a disk much larger than the PVC. */
   sharedDisk?: boolean;
   /** Absent if the volume has enough space, or if its usage is unknown. */
   fill?: 'full' | 'filling';
@@ -84,8 +98,8 @@ export interface VolumeView {
   fullInSeconds?: number;
   /** Whether it holds the app's data. Absent if it does not, or if that is unknown. */
   holdsData?: boolean;
-  /** Without `holdsData`: whether it has only files that a new pod does not need, or may hold data. */
+  /** Without holdsData, whether the volume is scratch space or may hold data. */
   content?: 'scratch' | 'maybe-data';
-  /** Set if `holdsData` or `content` is inferred from names and mount paths. */
+  /** Set if holdsData or content is inferred from names and mount paths. */
   isGuess?: true;
 }

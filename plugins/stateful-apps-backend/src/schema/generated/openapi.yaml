@@ -489,7 +489,8 @@ paths:
           in: query
           allowReserved: true
           schema:
-            default: quorum
+            description: Recovers from quorum loss with the surviving servers, which new
+              servers then join.
             enum:
               - quorum
               - remove-peer
@@ -500,8 +501,8 @@ paths:
               - recreate-claim
               - free-rollout
               - restart
-              - scale
               - roll-back
+              - scale
               - expand-volumes
               - add-storage
               - rescue-claim
@@ -509,15 +510,16 @@ paths:
               - snapshot-volumes
               - delete-snapshot
               - restore-volumes
+              - set-schedule
               - copy-snapshot
               - delete-copy
-              - set-schedule
               - update
               - upgrade
               - renew-certificate
               - form-cluster
               - finish
               - restore
+            default: quorum
         - name: backup
           in: query
           allowReserved: true
@@ -1857,2116 +1859,9 @@ components:
     Count:
       type: integer
       minimum: 0
-    AppKindName:
-      enum:
-        - consul
-        - web
-        - other
-    HealthState:
-      description: From best to worst.
-      enum:
-        - healthy
-        - healing
-        - unknown
-        - needs-person
-    Checked:
-      description: What the status rests on. With `pods`, the app itself is not
-        queried, and the state `healthy` is shown as Pods ready. Omitted for the
-        kinds `consul` and `web`, which are always queried.
-      enum:
-        - pods
-        - members
-    AppRef:
-      type: object
-      additionalProperties: false
-      required:
-        - cluster
-        - namespace
-        - name
-      properties:
-        cluster:
-          type: string
-        namespace:
-          type: string
-        name:
-          type: string
-    Verdict:
-      type: object
-      additionalProperties: false
-      required:
-        - state
-        - reason
-        - sentence
-        - evidence
-      properties:
-        state:
-          $ref: "#/components/schemas/HealthState"
-        checked:
-          $ref: "#/components/schemas/Checked"
-        reason:
-          type: string
-          pattern: ^[A-Z][A-Za-z]*$
-        sentence:
-          type: string
-        since:
-          $ref: "#/components/schemas/Instant"
-        next:
-          $ref: "#/components/schemas/NextStep"
-        escalatedFrom:
-          description: Set if only the duration of an outage requires action. It is the
-            status without that rule, by which a waiting caller decides.
-          type: object
-          additionalProperties: false
-          required:
-            - state
-            - reason
-          properties:
-            state:
-              $ref: "#/components/schemas/HealthState"
-            reason:
-              type: string
-              pattern: ^[A-Z][A-Za-z]*$
-        evidence:
-          type: array
-          items:
-            $ref: "#/components/schemas/Evidence"
-    AppListView:
-      type: object
-      additionalProperties: false
-      required:
-        - items
-        - total
-        - counts
-        - clusters
-        - revision
-        - asOf
-        - sentAt
-      properties:
-        items:
-          type: array
-          maxItems: 200
-          items:
-            $ref: "#/components/schemas/AppSummary"
-        total:
-          $ref: "#/components/schemas/Count"
-        counts:
-          description: Number of apps by state, with all filters applied except state.
-          type: object
-          additionalProperties: false
-          required:
-            - healthy
-            - healing
-            - unknown
-            - needs-person
-          properties:
-            healthy:
-              $ref: "#/components/schemas/Count"
-            healing:
-              $ref: "#/components/schemas/Count"
-            unknown:
-              $ref: "#/components/schemas/Count"
-            needs-person:
-              $ref: "#/components/schemas/Count"
-        filling:
-          description: How many of the healthy apps are filling up. Absent if none is.
-          type: integer
-          minimum: 1
-        clusters:
-          type: array
-          items:
-            $ref: "#/components/schemas/ClusterStatusView"
-        nextCursor:
-          type: string
-        revision:
-          $ref: "#/components/schemas/Count"
-        asOf:
-          $ref: "#/components/schemas/Instant"
-        sentAt:
-          $ref: "#/components/schemas/Instant"
-        loading:
-          description: Set during the first read of the clusters, when apps may be missing.
-          type: boolean
-        problems:
-          type: array
-          items:
-            type: string
-        deleted:
-          description: With entityRef, the entity's deleted apps that the caller could read.
-          type: array
-          items:
-            $ref: "#/components/schemas/DeletedAppView"
-    PodView:
-      type: object
-      additionalProperties: false
-      required:
-        - uid
-        - phase
-        - ready
-        - restarts
-        - containers
-      properties:
-        uid:
-          type: string
-        phase:
-          type: string
-        reason:
-          type: string
-        message:
-          type: string
-        ready:
-          type: boolean
-        restarts:
-          $ref: "#/components/schemas/Count"
-        image:
-          type: string
-        createdAt:
-          $ref: "#/components/schemas/Instant"
-        deletionAt:
-          $ref: "#/components/schemas/Instant"
-        ip:
-          type: string
-        revision:
-          description: Omitted if the StatefulSet has only one revision.
-          enum:
-            - current
-            - update
-            - other
-        containers:
-          type: array
-          items:
-            type: string
-    DnsView:
-      type: object
-      additionalProperties: false
-      required:
-        - resolvable
-      properties:
-        resolvable:
-          enum:
-            - "no"
-            - unknown
-        why:
-          type: string
-    ClaimView:
-      type: object
-      additionalProperties: false
-      required:
-        - phase
-      properties:
-        name:
-          description: Omitted if it is the volume's name, a dash and the pod's name.
-          type: string
-        uid:
-          type: string
-        phase:
-          enum:
-            - Pending
-            - Bound
-            - Lost
-            - Unknown
-            - Missing
-        replacedIn:
-          description: For a volume that a restore has replaced, the set whose restore
-            brings it back.
-          type: string
-        why:
-          type: string
-        comesWithPod:
-          description: The PVC is missing, which is expected, because Kubernetes creates
-            it with the next pod.
-          type: boolean
-        requestedBytes:
-          description: Omitted if it equals actualBytes.
-          allOf:
-            - $ref: "#/components/schemas/Count"
-        actualBytes:
-          $ref: "#/components/schemas/Count"
-        resize:
-          description: Omitted unless requestedBytes exceeds actualBytes.
-          type: object
-          required:
-            - state
-            - sentence
-          properties:
-            state:
-              enum:
-                - in-progress
-                - needs-restart
-                - failed
-            sentence:
-              type: string
-        templateBytes:
-          description: The size in volumeClaimTemplates, if the PVC differs.
-          allOf:
-            - $ref: "#/components/schemas/Count"
-        storageClass:
-          type: string
-        accessModes:
-          type: array
-          items:
-            type: string
-        reclaimPolicy:
-          type: string
-        volume:
-          type: string
-        pinnedTo:
-          type: array
-          items:
-            type: string
-        deletionAt:
-          $ref: "#/components/schemas/Instant"
-        createdAt:
-          description: For a leftover PVC, when it was created.
-          allOf:
-            - $ref: "#/components/schemas/Instant"
-    VolumeView:
-      description: If no volume covers the app's data directory, that directory
-        appears with the source `container` and has only name, source and
-        survival.
-      type: object
-      additionalProperties: false
-      required:
-        - name
-        - source
-        - survival
-      properties:
-        name:
-          type: string
-        mountPath:
-          type: string
-        source:
-          type: string
-        survival:
-          $ref: "#/components/schemas/Survival"
-        sentence:
-          type: string
-        isSurvivalAssumed:
-          description: Set if the volume is only assumed to survive its node, because its
-            CSI driver is not known.
-          type: boolean
-        singleCopy:
-          $ref: "#/components/schemas/SingleCopy"
-        claim:
-          $ref: "#/components/schemas/ClaimView"
-        usedBytes:
-          $ref: "#/components/schemas/Count"
-        capacityBytes:
-          $ref: "#/components/schemas/Count"
-        inodesUsed:
-          $ref: "#/components/schemas/Count"
-        inodes:
-          $ref: "#/components/schemas/Count"
-        usedPercent:
-          $ref: "#/components/schemas/Count"
-        sharedDisk:
-          description: The figures are those of a disk much larger than the PVC.
-          type: boolean
-        fill:
-          enum:
-            - full
-            - filling
-        fullInSeconds:
-          $ref: "#/components/schemas/Count"
-        holdsData:
-          type: boolean
-        content:
-          description: Without holdsData, whether the volume is scratch space or may hold
-            data.
-          enum:
-            - scratch
-            - maybe-data
-        isGuess:
-          description: Set if holdsData or content is inferred from names and mount paths.
-          type: boolean
-    MemberView:
-      type: object
-      additionalProperties: false
-      required:
-        - role
-        - gossip
-      properties:
-        name:
-          description: Omitted if it equals the replica's name.
-          type: string
-        address:
-          description: Omitted if it equals the pod's IP.
-          type: string
-        nodeId:
-          type: string
-        role:
-          enum:
-            - server
-            - client
-        gossip:
-          enum:
-            - alive
-            - leaving
-            - left
-            - failed
-            - unknown
-        raft:
-          enum:
-            - leader
-            - follower
-            - candidate
-            - none
-            - unknown
-        voter:
-          type: boolean
-        lastIndex:
-          $ref: "#/components/schemas/Count"
-        lastTerm:
-          $ref: "#/components/schemas/Count"
-        lastContactMs:
-          type: number
-          minimum: 0
-        build:
-          type: string
-        seenAliveBy:
-          type: array
-          items:
-            $ref: "#/components/schemas/Count"
-        error:
-          type: string
-        probedAt:
-          $ref: "#/components/schemas/Instant"
-    ReplacementView:
-      type: object
-      required:
-        - at
-        - fromUid
-        - claim
-        - nodeId
-      properties:
-        at:
-          $ref: "#/components/schemas/Instant"
-        fromUid:
-          type: string
-        toUid:
-          description: Omitted in a replica's view if it is the current pod.
-          type: string
-        claim:
-          enum:
-            - same
-            - new
-            - none
-            - unknown
-        nodeId:
-          enum:
-            - same
-            - new
-            - unknown
-    IdentityView:
-      type: object
-      additionalProperties: false
-      required:
-        - ordinal
-        - name
-        - state
-        - reason
-        - sentence
-        - volumes
-      properties:
-        ordinal:
-          $ref: "#/components/schemas/Count"
-        name:
-          type: string
-        state:
-          $ref: "#/components/schemas/HealthState"
-        reason:
-          type: string
-          pattern: ^[A-Z][A-Za-z]*$
-        sentence:
-          type: string
-        since:
-          $ref: "#/components/schemas/Instant"
-        next:
-          $ref: "#/components/schemas/NextStep"
-        wait:
-          $ref: "#/components/schemas/WaitView"
-        role:
-          description: Omitted for a regular replica.
-          enum:
-            - condemned
-        pod:
-          $ref: "#/components/schemas/PodView"
-        place:
-          $ref: "#/components/schemas/PlaceView"
-        dns:
-          description: Omitted if the DNS name resolves.
-          allOf:
-            - $ref: "#/components/schemas/DnsView"
-        data:
-          description: "What the replica reports about its data. Absent if unknown.
-            `present` data may be outdated. `started-empty`: its cluster formed
-            without the earlier data."
-          type: string
-          enum:
-            - present
-            - only-copy
-            - empty
-            - started-empty
-        appRole:
-          description: The role that the pod's labels or Patroni's annotation show.
-          type: object
-          additionalProperties: false
-          required:
-            - name
-          properties:
-            name:
-              type: string
-            isPrimary:
-              type: boolean
-            timeline:
-              type: integer
-            lagBytes:
-              type: integer
-        probeOutput:
-          description: Only for callers who may read the app's logs.
-          type: string
-        waitsFor:
-          type: string
-        turn:
-          description: Position among the pods that the rollout has yet to update. The pod
-            at 1 is next.
-          type: object
-          additionalProperties: false
-          required:
-            - at
-            - of
-          properties:
-            at:
-              type: integer
-              minimum: 1
-            of:
-              type: integer
-              minimum: 1
-        volumes:
-          type: array
-          items:
-            $ref: "#/components/schemas/VolumeView"
-        member:
-          $ref: "#/components/schemas/MemberView"
-        page:
-          $ref: "#/components/schemas/PageView"
-        health:
-          $ref: "#/components/schemas/MemberHealthView"
-        replaced:
-          $ref: "#/components/schemas/ReplacementView"
-    SetView:
-      type: object
-      additionalProperties: false
-      required:
-        - replicas
-        - readyReplicas
-        - startOrdinal
-        - service
-        - serviceHeadless
-      properties:
-        replicas:
-          $ref: "#/components/schemas/Count"
-        readyReplicas:
-          $ref: "#/components/schemas/Count"
-        startOrdinal:
-          $ref: "#/components/schemas/Count"
-        isCreated:
-          description: The plugin created the app, and so can change and delete it.
-          type: boolean
-        address:
-          description: The Service through which clients reach the app.
-          type: object
-          additionalProperties: false
-          required:
-            - service
-            - scheme
-            - port
-          properties:
-            service:
-              type: string
-            scheme:
-              enum:
-                - http
-                - https
-            port:
-              type: integer
-            isHeadless:
-              type: boolean
-        podManagementPolicy:
-          description: Omitted for the default, OrderedReady.
-          enum:
-            - Parallel
-        updateStrategy:
-          description: Omitted for the default, RollingUpdate.
-          enum:
-            - OnDelete
-        partition:
-          $ref: "#/components/schemas/Count"
-        claimRetention:
-          description: persistentVolumeClaimRetentionPolicy. Absent if both fields are the
-            default, Retain.
-          type: object
-          additionalProperties: false
-          required:
-            - whenDeleted
-            - whenScaled
-          properties:
-            whenDeleted:
-              enum:
-                - Retain
-                - Delete
-            whenScaled:
-              enum:
-                - Retain
-                - Delete
-        currentRevision:
-          type: string
-        updateRevision:
-          description: Omitted if it equals currentRevision.
-          type: string
-        rollout:
-          type: string
-        service:
-          type: string
-        unknownStrategy:
-          description: An update strategy that the plugin does not support.
-          type: string
-        source:
-          description: The tool that manages the StatefulSet.
-          type: object
-          additionalProperties: false
-          required:
-            - tool
-            - name
-          properties:
-            tool:
-              enum:
-                - Argo CD
-                - Flux
-                - Helm
-                - Operator
-            name:
-              type: string
-            isInferred:
-              type: boolean
-        serviceHeadless:
-          enum:
-            - "yes"
-            - "no"
-            - missing
-            - unknown
-        budgets:
-          description: PodDisruptionBudgets. Omitted if empty.
-          type: array
-          minItems: 1
-          items:
-            type: object
-            additionalProperties: false
-            required:
-              - name
-              - disruptionsAllowed
-            properties:
-              name:
-                type: string
-              disruptionsAllowed:
-                $ref: "#/components/schemas/Count"
-        apart:
-          description: Whether one node failure can take down several pods. Omitted for a
-            single pod, or if it is unknown what spreads the pods.
-          type: object
-          additionalProperties: false
-          required:
-            - verdict
-            - sentence
-          properties:
-            verdict:
-              enum:
-                - kept
-                - by-chance
-                - shared
-            sentence:
-              type: string
-    AppView:
-      type: object
-      additionalProperties: false
-      required:
-        - ref
-        - kind
-        - revision
-        - asOf
-        - sentAt
-        - verdict
-        - set
-        - identities
-      properties:
-        ref:
-          $ref: "#/components/schemas/AppRef"
-        kind:
-          $ref: "#/components/schemas/AppKindName"
-        provider:
-          description: The ID of the member health provider of an app of kind `other`,
-            such as etcd.
-          type: string
-        revision:
-          type: integer
-          minimum: 1
-        asOf:
-          $ref: "#/components/schemas/Instant"
-        sentAt:
-          $ref: "#/components/schemas/Instant"
-        verdict:
-          $ref: "#/components/schemas/Verdict"
-        set:
-          $ref: "#/components/schemas/SetView"
-        quorum:
-          $ref: "#/components/schemas/QuorumView"
-        operation:
-          description: The run that is in progress or has left something behind.
-          type: object
-          additionalProperties: false
-          required:
-            - id
-            - repair
-            - state
-            - step
-            - steps
-          properties:
-            id:
-              type: string
-            repair:
-              type: string
-            state:
-              enum:
-                - running
-                - unfinished
-            step:
-              type: integer
-            steps:
-              type: integer
-        siblings:
-          description: StatefulSets that share a client Service, a PDB or a peer list with
-            the app.
-          type: array
-          items:
-            type: object
-            additionalProperties: false
-            required:
-              - name
-              - readyPods
-            properties:
-              name:
-                type: string
-              readyPods:
-                type: integer
-              isReadable:
-                type: boolean
-        certificateExpiresAt:
-          $ref: "#/components/schemas/Instant"
-        identities:
-          type: array
-          items:
-            $ref: "#/components/schemas/IdentityView"
-        otherMembers:
-          description: Members that match no replica. Omitted if empty.
-          type: array
-          minItems: 1
-          items:
-            $ref: "#/components/schemas/MemberView"
-        protection:
-          $ref: "#/components/schemas/Protection"
-        hasSingleCopy:
-          description: Some data has one copy, or none that outlives its pod, and no
-            snapshot or backup from the last 30 days.
-          type: boolean
-        hasUnknownCopies:
-          description: It is unknown whether the data has a second copy.
-          type: boolean
-        hasBackupTool:
-          description: The annotation stateful-apps.io/snapshots, or its default, names a
-            backup tool.
-          type: boolean
-        snapshots:
-          $ref: "#/components/schemas/SnapshotsView"
-        description:
-          description: How the replicas of an app that the plugin does not query relate.
-            An absent fact is unknown.
-          type: object
-          additionalProperties: false
-          required:
-            - members
-          properties:
-            members:
-              $ref: "#/components/schemas/Count"
-            votes:
-              type: object
-              required:
-                - value
-                - source
-              properties:
-                value:
-                  type: boolean
-                source:
-                  enum:
-                    - app
-                    - annotation
-                    - config
-                    - image
-                    - template
-            data:
-              type: object
-              required:
-                - value
-                - source
-              properties:
-                value:
-                  enum:
-                    - all
-                    - part
-                    - own
-                    - none
-                source:
-                  enum:
-                    - app
-                    - annotation
-                    - config
-                    - image
-                    - template
-            volumes:
-              type: object
-              required:
-                - value
-                - source
-              properties:
-                value:
-                  type: array
-                  items:
-                    type: string
-                source:
-                  enum:
-                    - app
-                    - annotation
-                    - config
-                    - image
-                    - template
-        leftoverClaims:
-          description: PVCs of ordinals that no longer exist, and those that a restore set
-            aside. Omitted if empty.
-          type: array
-          minItems: 1
-          items:
-            $ref: "#/components/schemas/ClaimView"
-        settings:
-          description: Omitted if empty.
-          type: array
-          minItems: 1
-          items:
-            $ref: "#/components/schemas/DetectedSetting"
-        notLive:
-          description: Resources whose data is not live, with the reason. Omitted if empty.
-          type: array
-          minItems: 1
-          items:
-            $ref: "#/components/schemas/ResourceFreshness"
-        probingOff:
-          type: string
-        usageUnknown:
-          type: string
-        entityRefs:
-          description: Entities whose annotations select the app, and entities that the
-            StatefulSet is linked to, if the caller can read them in the
-            catalog. Streams have only the linked entities, whether or not they
-            exist. Omitted if empty.
-          type: array
-          minItems: 1
-          items:
-            type: string
-        pointedAt:
-          description: Entities that the StatefulSet is linked to, whether or not they
-            exist. Only their owners are notified of changes. Omitted if equal
-            to entityRefs.
-          type: array
-          items:
-            type: string
-        timeline:
-          description: Sequence number of the newest timeline entry.
-          type: integer
-          minimum: 0
-        backup:
-          $ref: "#/components/schemas/BackupStatus"
-        adviceReasons:
-          type: array
-          items:
-            $ref: "#/components/schemas/AdviceReason"
-        copies:
-          description: On how many separate disks the ready replicas keep the data, if on
-            several.
-          type: integer
-        keptStorage:
-          $ref: "#/components/schemas/Survival"
-        hasOneRevision:
-          description: There is no revision to roll back to.
-          type: boolean
-        advice:
-          description: Number of recommendations by severity.
-          type: object
-          additionalProperties: false
-          required:
-            - high
-            - medium
-            - low
-          properties:
-            high:
-              $ref: "#/components/schemas/Count"
-            medium:
-              $ref: "#/components/schemas/Count"
-            low:
-              $ref: "#/components/schemas/Count"
-    AdviceReason:
-      description: The code of a recommendation, stable across versions.
-      enum:
-        - ManagedBySource
-        - VolumeLost
-        - CertificateExpires
-        - RecoveryBlocked
-        - NoPersistence
-        - SharedVolume
-        - LeaderProbeKillsSurvivors
-        - ProbeOnWrongPort
-        - ReadinessBlocksStart
-        - NoBootstrapExpect
-        - BootstrapExpectUnlikeReplicas
-        - JoinsOtherNamespace
-        - CannotRejoin
-        - EvenServers
-        - NotKeptApart
-        - LeaveCannotWork
-        - DoesNotLeave
-        - LeaveCutShort
-        - NoDisruptionBudget
-        - DisruptionBudgetBlocks
-        - NoReadinessProbe
-        - ReadyBeforeVoting
-        - RetentionDeletesData
-        - MinQuorumZero
-        - AgentTokenLost
-        - NoBackup
-        - SingleCopy
-        - FewCopies
-        - VolumeSizeDrift
-        - ServiceNotHeadless
-        - NoIndexPage
-        - SamePage
-    ForecastQuestion:
-      oneOf:
-        - type: object
-          description: Several pods stop at once. With lose-pods they crash or are
-            force-deleted; with delete-pods they terminate gracefully.
-          additionalProperties: false
-          required:
-            - type
-            - ordinals
-          properties:
-            type:
-              enum:
-                - lose-pods
-                - delete-pods
-            ordinals:
-              type: array
-              minItems: 1
-              maxItems: 100
-              items:
-                $ref: "#/components/schemas/Count"
-        - type: object
-          description: A node is lost permanently, or drained with kubectl drain.
-          additionalProperties: false
-          required:
-            - type
-            - node
-          properties:
-            type:
-              enum:
-                - lose-node
-                - drain-node
-            node:
-              type: string
-              maxLength: 253
-              format: dns-subdomain
-        - type: object
-          additionalProperties: false
-          required:
-            - type
-            - replicas
-          properties:
-            type:
-              const: scale
-            replicas:
-              type: integer
-              minimum: 0
-              maximum: 100
-        - type: object
-          description: All pods are replaced, as kubectl rollout restart does.
-          additionalProperties: false
-          required:
-            - type
-          properties:
-            type:
-              const: roll-out
-        - type: object
-          additionalProperties: false
-          required:
-            - type
-          properties:
-            type:
-              const: replace-nodes
-            node:
-              type: string
-              maxLength: 253
-              format: dns-subdomain
-            nodeSelector:
-              $ref: "#/components/schemas/NodeSelector"
-        - type: object
-          additionalProperties: false
-          required:
-            - type
-            - zone
-          properties:
-            type:
-              const: zone-outage
-            zone:
-              type: string
-              minLength: 1
-              maxLength: 63
-    NodeSelector:
-      description: A label selector as for kubectl -l, or a map of labels.
-      oneOf:
-        - type: string
-        - type: object
-          additionalProperties:
-            type: string
-    ClusterForecastRequest:
-      oneOf:
-        - type: object
-          additionalProperties: false
-          required:
-            - cluster
-            - type
-            - node
-          properties:
-            type:
-              enum:
-                - lose-node
-                - drain-node
-            node:
-              type: string
-              maxLength: 253
-              format: dns-subdomain
-            cluster:
-              type: string
-              minLength: 1
-              maxLength: 253
-            limit:
-              type: integer
-              minimum: 1
-              maximum: 200
-            cursor:
-              type: string
-              minLength: 1
-              maxLength: 2000
-            accept:
-              type: array
-              maxItems: 200
-              items:
-                type: string
-                maxLength: 600
-        - type: object
-          additionalProperties: false
-          required:
-            - cluster
-            - type
-          properties:
-            type:
-              const: replace-nodes
-            node:
-              type: string
-              maxLength: 253
-              format: dns-subdomain
-            nodeSelector:
-              $ref: "#/components/schemas/NodeSelector"
-            cluster:
-              type: string
-              minLength: 1
-              maxLength: 253
-            limit:
-              type: integer
-              minimum: 1
-              maximum: 200
-            cursor:
-              type: string
-              minLength: 1
-              maxLength: 2000
-            accept:
-              type: array
-              maxItems: 200
-              items:
-                type: string
-                maxLength: 600
-        - type: object
-          additionalProperties: false
-          required:
-            - cluster
-            - type
-            - zone
-          properties:
-            type:
-              const: zone-outage
-            zone:
-              type: string
-              minLength: 1
-              maxLength: 63
-            cluster:
-              type: string
-              minLength: 1
-              maxLength: 253
-            limit:
-              type: integer
-              minimum: 1
-              maximum: 200
-            cursor:
-              type: string
-              minLength: 1
-              maxLength: 2000
-            accept:
-              type: array
-              maxItems: 200
-              items:
-                type: string
-                maxLength: 600
-    LeftoverClaimsView:
-      type: object
-      additionalProperties: false
-      required:
-        - items
-        - problems
-      properties:
-        items:
-          type: array
-          items:
-            type: object
-            additionalProperties: false
-            required:
-              - ref
-              - claims
-              - warning
-              - command
-            properties:
-              ref:
-                $ref: "#/components/schemas/AppRef"
-              claims:
-                type: array
-                items:
-                  allOf:
-                    - $ref: "#/components/schemas/ClaimView"
-                    - type: object
-                      required:
-                        - name
-                      properties:
-                        name:
-                          type: string
-              snapshots:
-                description: The newest 100 VolumeSnapshots, newest first.
-                type: array
-                items:
-                  type: object
-                  additionalProperties: false
-                  required:
-                    - name
-                    - claim
-                  properties:
-                    name:
-                      type: string
-                    claim:
-                      type: string
-                    takenAt:
-                      type: string
-                    bytes:
-                      type: number
-              warning:
-                description: What deleting the PVCs destroys.
-                type: string
-              command:
-                description: Deletes the PVCs or, if there are none, the listed snapshots.
-                type: string
-        problems:
-          description: Why the list may be incomplete.
-          type: array
-          items:
-            type: string
-    SettingsPatch:
-      description: A JSON merge patch of the create action's input.
-      type: object
-      additionalProperties: true
-    RepairRequest:
-      description: A repair, maintenance operation or restore.
-      oneOf:
-        - type: object
-          description: "`quorum` recovers from quorum loss with the surviving servers,
-            which new servers then join. `free-rollout` unblocks a rollout that
-            a broken pod holds up. `restart` replaces all pods. `roll-back`
-            returns to the previous revision. `form-cluster` corrects
-            `bootstrap-expect` for empty servers. `finish` completes a stopped
-            run, and removes what it left."
-          additionalProperties: false
-          required:
-            - repair
-          properties:
-            repair:
-              enum:
-                - quorum
-                - free-rollout
-                - restart
-                - roll-back
-                - form-cluster
-                - finish
-        - type: object
-          description: Changes settings of an app that the plugin created.
-          additionalProperties: false
-          required:
-            - repair
-            - settings
-          properties:
-            repair:
-              const: update
-            settings:
-              $ref: "#/components/schemas/SettingsPatch"
-        - type: object
-          description: Moves Consul to another image.
-          additionalProperties: false
-          required:
-            - repair
-            - image
-          properties:
-            repair:
-              const: upgrade
-            image:
-              type: string
-              maxLength: 512
-        - type: object
-          description: Reissues and reloads the server certificate of a Consul that the
-            plugin created.
-          additionalProperties: false
-          required:
-            - repair
-          properties:
-            repair:
-              const: renew-certificate
-        - type: object
-          description: Removes a stale Raft peer.
-          additionalProperties: false
-          required:
-            - repair
-            - nodeId
-          properties:
-            repair:
-              const: remove-peer
-            nodeId:
-              type: string
-              format: uuid
-        - type: object
-          description: Removes a failed member from gossip.
-          additionalProperties: false
-          required:
-            - repair
-            - member
-          properties:
-            repair:
-              const: force-leave
-            member:
-              type: string
-              maxLength: 253
-        - type: object
-          description: "`restart-pod` replaces one pod. `refresh-volume` deletes one
-            server's data and resyncs it on an empty PVC. `release-pod`
-            force-deletes a pod on a lost node. `recreate-claim` recreates a
-            lost PVC."
-          additionalProperties: false
-          required:
-            - repair
-            - ordinal
-          properties:
-            repair:
-              enum:
-                - restart-pod
-                - refresh-volume
-                - release-pod
-                - recreate-claim
-            ordinal:
-              $ref: "#/components/schemas/Count"
-        - type: object
-          additionalProperties: false
-          required:
-            - repair
-            - replicas
-          properties:
-            repair:
-              const: scale
-            replicas:
-              type: integer
-              minimum: 0
-              maximum: 100
-        - type: object
-          description: Grows the PVCs of all replicas.
-          additionalProperties: false
-          required:
-            - repair
-            - size
-          properties:
-            repair:
-              const: expand-volumes
-            size:
-              type: string
-              maxLength: 64
-            template:
-              type: string
-              maxLength: 253
-        - type: object
-          description: Moves a running Consul onto PVCs.
-          additionalProperties: false
-          required:
-            - repair
-            - size
-          properties:
-            repair:
-              const: add-storage
-            size:
-              type: string
-              maxLength: 64
-            storageClass:
-              type: string
-              maxLength: 253
-        - type: object
-          description: "`rescue-claim` keeps the data of a PVC that was deleted under its
-            pod. `delete-claim` deletes a leftover PVC."
-          additionalProperties: false
-          required:
-            - repair
-            - claim
-          properties:
-            repair:
-              enum:
-                - rescue-claim
-                - delete-claim
-            claim:
-              type: string
-              maxLength: 253
-        - type: object
-          description: Sets the schedule of a Consul's backups, or of another app's
-            snapshots.
-          additionalProperties: false
-          required:
-            - repair
-            - schedule
-          properties:
-            repair:
-              const: set-schedule
-            schedule:
-              type: string
-              maxLength: 200
-        - type: object
-          description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
-          additionalProperties: false
-          required:
-            - repair
-          properties:
-            repair:
-              const: snapshot-volumes
-            ordinal:
-              $ref: "#/components/schemas/Count"
-            name:
-              type: string
-              maxLength: 253
-        - type: object
-          description: Deletes a set or a VolumeSnapshot that this plugin took.
-          additionalProperties: false
-          required:
-            - repair
-            - snapshot
-          properties:
-            repair:
-              const: delete-snapshot
-            snapshot:
-              type: string
-              maxLength: 253
-        - type: object
-          description: Mounts one replica's data from a set or a VolumeSnapshot in a
-            separate pod, for 24 hours. The default replica is the first in the
-            set.
-          additionalProperties: false
-          required:
-            - repair
-            - snapshot
-          properties:
-            repair:
-              const: copy-snapshot
-            snapshot:
-              type: string
-              maxLength: 253
-            ordinal:
-              $ref: "#/components/schemas/Count"
-        - type: object
-          description: Deletes the pod that copy-snapshot created, and its PVCs.
-          additionalProperties: false
-          required:
-            - repair
-          properties:
-            repair:
-              const: delete-copy
-        - type: object
-          description: Restores a set or a VolumeSnapshot in place, and keeps the replaced
-            volumes.
-          additionalProperties: false
-          required:
-            - repair
-            - snapshot
-          properties:
-            repair:
-              const: restore-volumes
-            snapshot:
-              type: string
-              maxLength: 253
-            ordinal:
-              $ref: "#/components/schemas/Count"
-        - type: object
-          description: Restores a whole backup, or only `keys`, or only the keys under
-            `prefix`. A selected key that the backup lacks is deleted.
-          additionalProperties: false
-          required:
-            - repair
-            - backup
-          properties:
-            repair:
-              const: restore
-            backup:
-              type: string
-              maxLength: 100
-            keys:
-              type: array
-              minItems: 1
-              maxItems: 100
-              items:
-                type: string
-                minLength: 1
-                maxLength: 2048
-            prefix:
-              type: string
-              minLength: 1
-              maxLength: 2048
-            safetyBackup:
-              description: Restores without a safety backup, so the restore cannot be undone.
-              const: skip
-    RepairApproval:
-      type: object
-      additionalProperties: false
-      required:
-        - request
-        - planId
-        - expiresAt
-        - name
-        - reason
-      properties:
-        id:
-          description: ID of the new repair. Generated if omitted. Repeating an approval
-            with the same ID returns the same repair.
-          type: string
-          format: uuid
-        request:
-          $ref: "#/components/schemas/RepairRequest"
-        planId:
-          description: ID of the reviewed plan. No other plan is run.
-          type: string
-        expiresAt:
-          description: Expiry of the reviewed plan; request the plan again after this
-            time. A value beyond a plan's maximum lifetime is refused.
-          type: string
-          format: date-time
-        name:
-          description: Name of the StatefulSet, typed by the approver.
-          type: string
-          maxLength: 253
-        acceptsLoss:
-          description: Must be true if the plan has a `loss`, or a risk with `isLoss`.
-          type: boolean
-        acceptsStaleSurvivor:
-          description: Accepts that a later leader wrote entries that no surviving server
-            has, or that the survivor's log is hidden. Required if the plan has
-            loss.isSurvivorStale.
-          type: boolean
-        acceptsRisks:
-          description: The codes of the accepted risks, including all with isRequired.
-            Absent means none.
-          type: array
-          maxItems: 32
-          items:
-            type: string
-            maxLength: 64
-        acceptsForeignBackup:
-          description: Confirms a backup of another app or owner. Required if the plan has
-            loss.isForeignBackup.
-          type: boolean
-        reason:
-          type: string
-          minLength: 1
-          maxLength: 500
-    ChangeTotals:
-      type: object
-      additionalProperties: false
-      required:
-        - added
-        - changed
-        - removed
-      properties:
-        added:
-          $ref: "#/components/schemas/Count"
-        changed:
-          $ref: "#/components/schemas/Count"
-        removed:
-          $ref: "#/components/schemas/Count"
     Bytes:
       type: string
       format: binary
-    HistoryView:
-      type: object
-      additionalProperties: false
-      required:
-        - items
-      properties:
-        items:
-          type: array
-          maxItems: 200
-          items:
-            allOf:
-              - $ref: "#/components/schemas/ReplacementView"
-              - type: object
-                required:
-                  - ordinal
-                  - toUid
-                properties:
-                  ordinal:
-                    $ref: "#/components/schemas/Count"
-    Heartbeat:
-      description: Nothing has changed.
-      type: object
-      additionalProperties: false
-      required:
-        - type
-        - revision
-        - asOf
-        - sentAt
-      properties:
-        type:
-          const: heartbeat
-        revision:
-          $ref: "#/components/schemas/Count"
-        asOf:
-          $ref: "#/components/schemas/Instant"
-        sentAt:
-          $ref: "#/components/schemas/Instant"
-    StreamError:
-      description: The stream ends with this error.
-      type: object
-      additionalProperties: false
-      required:
-        - type
-        - revision
-        - message
-      properties:
-        type:
-          const: error
-        revision:
-          $ref: "#/components/schemas/Count"
-        message:
-          type: string
-    AppStreamMessage:
-      oneOf:
-        - type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - view
-          properties:
-            type:
-              const: view
-            revision:
-              $ref: "#/components/schemas/Count"
-            view:
-              $ref: "#/components/schemas/AppView"
-        - $ref: "#/components/schemas/Heartbeat"
-        - description: The StatefulSet was deleted; the stream ends.
-          type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - reason
-          properties:
-            type:
-              const: gone
-            revision:
-              $ref: "#/components/schemas/Count"
-            reason:
-              type: string
-        - $ref: "#/components/schemas/StreamError"
-    LogStreamMessage:
-      oneOf:
-        - type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - entries
-          properties:
-            type:
-              const: entries
-            revision:
-              $ref: "#/components/schemas/Count"
-            entries:
-              description: Roughly sorted by time. Lines from a container that was unreachable
-                may arrive later.
-              type: array
-              items:
-                $ref: "#/components/schemas/LogEntry"
-            leftOut:
-              description: Number of earlier entries that were skipped because the client read
-                too slowly.
-              type: integer
-              minimum: 1
-            sources:
-              description: All sources, sent when one changes.
-              type: array
-              items:
-                $ref: "#/components/schemas/LogSourceView"
-        - description: No new lines.
-          type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-          properties:
-            type:
-              const: heartbeat
-            revision:
-              $ref: "#/components/schemas/Count"
-        - description: Request the logs again.
-          type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - reason
-          properties:
-            type:
-              const: resync
-            revision:
-              $ref: "#/components/schemas/Count"
-            reason:
-              type: string
-        - description: The StatefulSet was deleted; the stream ends.
-          type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - reason
-          properties:
-            type:
-              const: gone
-            revision:
-              $ref: "#/components/schemas/Count"
-            reason:
-              type: string
-        - $ref: "#/components/schemas/StreamError"
-    FleetStreamMessage:
-      oneOf:
-        - type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - asOf
-            - sentAt
-            - changed
-            - removed
-          properties:
-            type:
-              const: changes
-            revision:
-              $ref: "#/components/schemas/Count"
-            asOf:
-              $ref: "#/components/schemas/Instant"
-            sentAt:
-              $ref: "#/components/schemas/Instant"
-            changed:
-              type: array
-              items:
-                $ref: "#/components/schemas/AppSummary"
-            removed:
-              type: array
-              items:
-                $ref: "#/components/schemas/AppRef"
-            clusters:
-              type: array
-              items:
-                $ref: "#/components/schemas/ClusterStatusView"
-            problems:
-              type: array
-              items:
-                type: string
-        - $ref: "#/components/schemas/Heartbeat"
-        - description: Request the list again.
-          type: object
-          additionalProperties: false
-          required:
-            - type
-            - revision
-            - reason
-          properties:
-            type:
-              const: resync
-            revision:
-              $ref: "#/components/schemas/Count"
-            reason:
-              type: string
-        - $ref: "#/components/schemas/StreamError"
-    ResourceAmounts:
-      description: Kubernetes quantities.
-      type: object
-      additionalProperties: false
-      properties:
-        cpu:
-          type: string
-          maxLength: 64
-        memory:
-          type: string
-          maxLength: 64
-    ResourceOptions:
-      type: object
-      additionalProperties: false
-      properties:
-        requests:
-          $ref: "#/components/schemas/ResourceAmounts"
-        limits:
-          $ref: "#/components/schemas/ResourceAmounts"
-    NoPersistence:
-      type: object
-      additionalProperties: false
-      required:
-        - type
-      properties:
-        type:
-          const: none
-    EmptyDirPersistence:
-      type: object
-      additionalProperties: false
-      required:
-        - type
-      properties:
-        type:
-          const: emptyDir
-    ClaimPersistence:
-      type: object
-      additionalProperties: false
-      required:
-        - type
-        - size
-        - accessMode
-      properties:
-        type:
-          const: claim
-        storageClass:
-          description: Defaults to the cluster's default StorageClass.
-          type: string
-          maxLength: 253
-          format: dns-subdomain
-        size:
-          type: string
-          maxLength: 64
-          example: 1Gi
-        accessMode:
-          enum:
-            - ReadWriteOnce
-            - ReadWriteOncePod
-            - ReadWriteMany
-    ConsulOptions:
-      type: object
-      additionalProperties: false
-      required:
-        - kind
-        - preset
-        - servers
-        - image
-        - persistence
-        - antiAffinity
-        - leave
-        - gossipEncryption
-        - tls
-        - acls
-        - resources
-        - readinessProbe
-        - podManagementPolicy
-        - publishNotReadyAddresses
-        - minQuorum
-      properties:
-        kind:
-          const: consul
-        preset:
-          enum:
-            - course
-            - recommended
-        servers:
-          enum:
-            - 1
-            - 3
-            - 5
-            - 7
-            - 9
-        backupSchedule:
-          type: string
-          maxLength: 200
-        imagePullSecrets:
-          type: array
-          maxItems: 16
-          items:
-            type: string
-        datacenter:
-          type: string
-        extraConfig:
-          type: object
-          additionalProperties: true
-        labels:
-          type: object
-          additionalProperties:
-            type: string
-        podAnnotations:
-          type: object
-          additionalProperties:
-            type: string
-        nodeSelector:
-          type: object
-          additionalProperties:
-            type: string
-        tolerations:
-          type: array
-          items:
-            type: object
-            properties:
-              key:
-                type: string
-              operator:
-                enum:
-                  - Equal
-                  - Exists
-              value:
-                type: string
-              effect:
-                enum:
-                  - NoSchedule
-                  - PreferNoSchedule
-                  - NoExecute
-              tolerationSeconds:
-                type: integer
-        priorityClassName:
-          type: string
-        gossipSecret:
-          type: string
-        podSecurity:
-          type: string
-          enum:
-            - restricted
-            - arbitrary-uid
-        image:
-          type: string
-          minLength: 1
-          maxLength: 512
-        persistence:
-          oneOf:
-            - $ref: "#/components/schemas/NoPersistence"
-            - $ref: "#/components/schemas/EmptyDirPersistence"
-            - $ref: "#/components/schemas/ClaimPersistence"
-        antiAffinity:
-          type: object
-          additionalProperties: false
-          required:
-            - type
-            - topologyKey
-          properties:
-            type:
-              enum:
-                - required
-                - preferred
-                - "off"
-            topologyKey:
-              type: string
-              maxLength: 317
-        leave:
-          type: object
-          additionalProperties: false
-          required:
-            - enabled
-            - gracePeriodSeconds
-          properties:
-            enabled:
-              type: boolean
-            gracePeriodSeconds:
-              type: integer
-              minimum: 1
-              maximum: 600
-        gossipEncryption:
-          type: boolean
-        tls:
-          type: boolean
-        acls:
-          type: boolean
-        resources:
-          $ref: "#/components/schemas/ResourceOptions"
-        readinessProbe:
-          type: boolean
-        podManagementPolicy:
-          enum:
-            - OrderedReady
-            - Parallel
-        publishNotReadyAddresses:
-          type: boolean
-        minQuorum:
-          type: integer
-          minimum: 0
-          maximum: 9
-    InlinePages:
-      description: Pages by ordinal.
-      type: object
-      additionalProperties:
-        type: string
-    HtmlOptions:
-      oneOf:
-        - type: object
-          additionalProperties: false
-          required:
-            - source
-          properties:
-            source:
-              const: generated
-        - type: object
-          additionalProperties: false
-          required:
-            - source
-            - pages
-          properties:
-            source:
-              const: inline
-            pages:
-              $ref: "#/components/schemas/InlinePages"
-        - type: object
-          additionalProperties: false
-          required:
-            - source
-            - repository
-            - image
-          properties:
-            source:
-              const: git
-            repository:
-              type: string
-              maxLength: 512
-            ref:
-              type: string
-              maxLength: 255
-            image:
-              type: string
-              minLength: 1
-              maxLength: 512
-    NginxOptions:
-      type: object
-      additionalProperties: false
-      required:
-        - kind
-        - replicas
-        - image
-        - html
-        - volume
-        - resources
-      properties:
-        podSecurity:
-          type: string
-          enum:
-            - restricted
-            - arbitrary-uid
-        kind:
-          const: nginx
-        imagePullSecrets:
-          type: array
-          maxItems: 16
-          items:
-            type: string
-        labels:
-          type: object
-          additionalProperties:
-            type: string
-        podAnnotations:
-          type: object
-          additionalProperties:
-            type: string
-        nodeSelector:
-          type: object
-          additionalProperties:
-            type: string
-        tolerations:
-          type: array
-          items:
-            type: object
-            properties:
-              key:
-                type: string
-              operator:
-                enum:
-                  - Equal
-                  - Exists
-              value:
-                type: string
-              effect:
-                enum:
-                  - NoSchedule
-                  - PreferNoSchedule
-                  - NoExecute
-              tolerationSeconds:
-                type: integer
-        priorityClassName:
-          type: string
-        replicas:
-          type: integer
-          minimum: 1
-          maximum: 50
-        image:
-          type: string
-          minLength: 1
-          maxLength: 512
-        html:
-          $ref: "#/components/schemas/HtmlOptions"
-        volume:
-          oneOf:
-            - $ref: "#/components/schemas/EmptyDirPersistence"
-            - $ref: "#/components/schemas/ClaimPersistence"
-        resources:
-          $ref: "#/components/schemas/ResourceOptions"
-    EntityDescription:
-      description: Catalog fields for a component that has no catalog-info.yaml.
-      type: object
-      additionalProperties: false
-      required:
-        - owner
-      properties:
-        owner:
-          type: string
-        title:
-          type: string
-          minLength: 1
-          maxLength: 100
-        description:
-          type: string
-          minLength: 1
-          maxLength: 500
-        system:
-          type: string
-        lifecycle:
-          type: string
-        tags:
-          type: array
-          items:
-            type: string
-    CreateAppRequest:
-      description: At most 1 MiB.
-      type: object
-      additionalProperties: false
-      required:
-        - ref
-        - options
-      properties:
-        ref:
-          $ref: "#/components/schemas/AppRef"
-        entityRef:
-          description: The catalog entity to link the StatefulSet to.
-          type: string
-          example: component:default/web
-        expectedOwner:
-          description: The owner of the app if the catalog does not have entityRef yet.
-          type: string
-        ifExists:
-          description: What to do if the StatefulSet exists. The default is `update`.
-          enum:
-            - update
-            - refuse
-        taskId:
-          description: With `refuse`, a retry with the same ID may continue the app that
-            it created.
-          type: string
-          maxLength: 128
-        defaultedImages:
-          description: The images that the caller did not choose. If they have the
-            built-in default, an existing app keeps its own, and a new app gets
-            those of `statefulApps.create.defaultImages`.
-          type: array
-          items:
-            enum:
-              - app
-              - git
-        given:
-          description: The options that the caller chose, such as `servers` or
-            `leave.enabled`. The others hold defaults, in whose place an
-            existing app keeps its own values. The default is all in `options`.
-          type: array
-          maxItems: 64
-          items:
-            type: string
-            maxLength: 64
-        overwritePages:
-          description: Consent to lose the pages on the volumes of an existing or deleted
-            nginx.
-          type: boolean
-        entity:
-          $ref: "#/components/schemas/EntityDescription"
-        options:
-          oneOf:
-            - $ref: "#/components/schemas/ConsulOptions"
-            - $ref: "#/components/schemas/NginxOptions"
-    WriteFailure:
-      description: The object that failed, the cause, and how to continue or clean up.
-      type: object
-      additionalProperties: false
-      required:
-        - object
-        - message
-        - next
-      properties:
-        object:
-          $ref: "#/components/schemas/ObjectRef"
-        message:
-          type: string
-        next:
-          type: string
-    DeletionChoices:
-      type: object
-      additionalProperties: false
-      required:
-        - deleteClaims
-        - deleteSecrets
-      properties:
-        deleteClaims:
-          description: Also deletes the PVCs, and with them the data on their volumes.
-          type: boolean
-        deleteData:
-          description: Accepts the loss of data that no PVC keeps. Without it, the
-            deletion of an app without PVCs fails, unless the app serves
-            generated pages.
-          type: boolean
-        deleteSecrets:
-          type: boolean
     RepairAction:
       description: The step in the form that the plugin runs.
       type: object
@@ -4009,57 +1904,343 @@ components:
         - unknown
         - protected
         - no-data
-    DescribedEntitiesView:
-      description: Response of `GET /entities`.
+    AdviceReason:
+      description: The code of a recommendation, stable across versions.
+      type: string
+      enum:
+        - ManagedBySource
+        - VolumeLost
+        - CertificateExpires
+        - RecoveryBlocked
+        - NoPersistence
+        - SharedVolume
+        - LeaderProbeKillsSurvivors
+        - ProbeOnWrongPort
+        - ReadinessBlocksStart
+        - NoBootstrapExpect
+        - BootstrapExpectUnlikeReplicas
+        - JoinsOtherNamespace
+        - CannotRejoin
+        - EvenServers
+        - NotKeptApart
+        - LeaveCannotWork
+        - DoesNotLeave
+        - LeaveCutShort
+        - NoDisruptionBudget
+        - DisruptionBudgetBlocks
+        - NoReadinessProbe
+        - ReadyBeforeVoting
+        - RetentionDeletesData
+        - MinQuorumZero
+        - AgentTokenLost
+        - NoBackup
+        - SingleCopy
+        - FewCopies
+        - VolumeSizeDrift
+        - ServiceNotHeadless
+        - NoIndexPage
+        - SamePage
+    AppListView:
+      description: Response of `GET /apps`.
       type: object
       properties:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/DescribedEntity"
-        complete:
-          description: Whether `items` is complete. Only then does a missing entity mean
-            that it was deleted. False if a cluster with app creation enabled is
-            not listed or not fully read, an app was just discovered, or the
-            caller cannot read every app.
-          type: boolean
-        incompleteClusters:
-          description: The clusters that make `complete` false. `items` is complete for
-            all others. Absent if there are none, or if the caller cannot read
-            every app.
-          type: array
-          items:
-            type: string
+            $ref: "#/components/schemas/AppSummary"
+          maxItems: 200
+        total:
+          description: The number of matching apps across all pages.
+          $ref: "#/components/schemas/Count"
+        counts:
+          description: Number of apps by state, with all filters applied except state.
+            Only apps that the caller can read count.
+          type: object
+          properties:
+            healthy:
+              $ref: "#/components/schemas/Count"
+            healing:
+              $ref: "#/components/schemas/Count"
+            unknown:
+              $ref: "#/components/schemas/Count"
+            needs-person:
+              $ref: "#/components/schemas/Count"
+          required:
+            - healthy
+            - healing
+            - unknown
+            - needs-person
+          additionalProperties: false
+        filling:
+          description: How many of the healthy apps are filling up. Absent if none is.
+          type: integer
+          minimum: 1
         clusters:
-          description: Entities may be missing for a cluster that is not fully readable.
           type: array
           items:
             $ref: "#/components/schemas/ClusterStatusView"
+        nextCursor:
+          description: Pass this as `cursor=` to get the next page. Absent on the last page.
+          type: string
+        revision:
+          description: Revision of the whole fleet.
+          $ref: "#/components/schemas/Count"
+        asOf:
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          description: As in `AppView`.
+          $ref: "#/components/schemas/Instant"
+        loading:
+          description: Set during the first read of the clusters, when apps may be missing.
+          type: boolean
+        problems:
+          description: "Why the list is incomplete, each with its fix: clusters that
+            cannot be listed and, with `entityRef=`, annotations that are
+            invalid or name a missing or unreadable StatefulSet or cluster.
+            Absent if the list is complete."
+          type: array
+          items:
+            type: string
+        deleted:
+          description: With entityRef, the entity's deleted apps that the caller could
+            read. With `mine` or `owner`, up to five with data, deleted outside
+            this plugin in the last three days. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/DeletedAppView"
       required:
         - items
-        - complete
+        - total
+        - counts
         - clusters
+        - revision
+        - asOf
+        - sentAt
       additionalProperties: false
-    DescribedEntity:
-      description: A catalog component that is described on its StatefulSet.
+    AppSummary:
+      description: One row of the fleet page and of the overview card. The enclosing
+        list or message reports how current it is.
       type: object
       properties:
-        ref:
-          $ref: "#/components/schemas/AppRef"
-        entityRef:
-          description: "`component:namespace/name`, in lower case."
+        id:
+          description: "`cluster/namespace/name`, read by `parseAppId`."
           type: string
-          example: component:default/web
-        description:
-          $ref: "#/components/schemas/EntityDescription"
-        createdAt:
-          description: When the StatefulSet was created, ISO 8601. If several describe one
-            component, the oldest wins.
+          pattern: ^.+/[^/]+/[^/]+$
+        kind:
+          $ref: "#/components/schemas/AppKindName"
+        provider:
+          description: The ID of the member health provider of an app of kind `other`,
+            such as etcd.
+          type: string
+        state:
+          $ref: "#/components/schemas/HealthState"
+        checked:
+          description: As in `AppVerdict`.
+          $ref: "#/components/schemas/Checked"
+        sentence:
+          description: The status message. Absent if the app is healthy, all replicas are
+            ready, and the message adds nothing to `canLose`.
+          type: string
+        canLose:
+          description: How many more server failures are tolerated before writes stop.
+            Absent if unknown, or if the app has no quorum.
+          $ref: "#/components/schemas/Count"
+        storage:
+          description: The durability of the least durable volume that holds data.
+          $ref: "#/components/schemas/Survival"
+        usedPercent:
+          description: The `usedPercent` of the fullest PVC. Absent if no PVC is measured.
+          $ref: "#/components/schemas/Count"
+        isFilling:
+          description: Set if the reason code is `VolumeFilling`, whose state is `healthy`.
+          type: boolean
+        identities:
+          description: "One letter for the state of each replica: h healthy, e healing, u
+            unknown, p needs-person. Ordinals count up from 0. After a gap, the
+            ordinal precedes its letter: `hh7p` means 0, 1 and 7. See
+            `decodeIdentityStates`."
+          type: string
+          pattern: ^(\d{0,10}[heup])*$
+          example: hhe
+        entityRefs:
+          description: As in `AppView`. Absent if there are none.
+          type: array
+          items:
+            type: string
+          minItems: 1
+        owners:
+          description: Entity references. Absent if there are none, and in the stream.
+          type: array
+          items:
+            type: string
+        changedAt:
+          description: When the state last changed, in whole seconds. Absent until a
+            change is observed.
+          $ref: "#/components/schemas/Instant"
+        protection:
+          description: As in `AppView`.
+          $ref: "#/components/schemas/Protection"
+        backup:
+          description: Absent unless backups are enabled for the app.
+          $ref: "#/components/schemas/BackupStatus"
+        snapshotAt:
+          description: When the app's newest usable VolumeSnapshot was taken.
+          type: string
+        hasSingleCopy:
+          description: Some data has one copy, or none that outlives its pod, and no
+            snapshot or backup from the last 30 days.
+          type: boolean
+        hasUnknownCopies:
+          description: Set if it is unknown whether the data has a second copy.
+          type: boolean
+        hasBackupTool:
+          description: Set if `stateful-apps.io/snapshots` or its default names a backup
+            tool.
+          type: boolean
+        copies:
+          description: As in `AppView`.
+          $ref: "#/components/schemas/Count"
+        since:
+          description: Since when the status has held. Absent if the app is healthy, or if
+            that is unknown.
+          type: string
+        details:
+          description: Only in a list with `details=true` or `entityRef=`.
+          type: object
+          properties:
+            reason:
+              type: string
+            replicas:
+              $ref: "#/components/schemas/Count"
+            readyReplicas:
+              $ref: "#/components/schemas/Count"
+            images:
+              type: array
+              items:
+                type: string
+            recommendations:
+              type: array
+              items:
+                type: string
+          required:
+            - reason
+            - replicas
+            - readyReplicas
+            - images
+            - recommendations
+          additionalProperties: false
+      required:
+        - id
+        - kind
+        - state
+        - storage
+        - identities
+      additionalProperties: false
+    AppKindName:
+      description: The kinds of stateful app that the plugin distinguishes.
+      type: string
+      enum:
+        - consul
+        - web
+        - other
+    HealthState:
+      description: From best to worst. `unknown` ranks below `healing`, so an app that
+        could not be checked never looks better than an app that is recovering.
+      type: string
+      enum:
+        - healthy
+        - healing
+        - unknown
+        - needs-person
+    Checked:
+      description: What the status rests on. With `pods`, the app itself is not
+        queried, and the state `healthy` is shown as Pods ready. Omitted for the
+        kinds `consul` and `web`, which are always queried. It is also omitted
+        if the assessment failed. `members` applies to Patroni, and to apps that
+        a member health provider checks.
+      type: string
+      enum:
+        - pods
+        - members
+    Survival:
+      description: Which failures the data on a volume survives.
+      type: string
+      enum:
+        - survives-pod
+        - dies-with-node
+        - dies-with-pod
+        - dies-with-container
+        - not-data
+        - unknown
+    Protection:
+      description: Whether an app's data can be brought back. Only evidence gives
+        `protected`.
+      type: object
+      properties:
+        state:
+          $ref: "#/components/schemas/ProtectionState"
+        reason:
+          description: The evidence, or what is missing and its fix, in English sentences.
+          type: string
+        newestAt:
+          description: When the newest backup or ready snapshot was taken, even a manual
+            one.
           $ref: "#/components/schemas/Instant"
       required:
-        - ref
-        - entityRef
-        - description
+        - state
+        - reason
+      additionalProperties: false
+    BackupStatus:
+      description: The state of an app's backups, for the status line, the card and
+        the fleet page.
+      type: object
+      properties:
+        state:
+          description: "`failed`: the latest attempt failed, or no store is set.
+            `overdue`: a scheduled backup is missing. `none`: no backup yet."
+          type: string
+          enum:
+            - ok
+            - failed
+            - overdue
+            - none
+        lastAt:
+          description: When the newest verified backup was taken.
+          $ref: "#/components/schemas/Instant"
+        graceEndsAt:
+          description: "For `none` in an app's view or summary: the end of the first hour
+            of an app with PVCs. Until then, the UI does not warn."
+          $ref: "#/components/schemas/Instant"
+        missingData:
+          description: Set while an earlier backup holds data that the cluster lacks.
+          type: object
+          properties:
+            reason:
+              description: >-
+                - `KeysDropped`: a backup has far fewer keys than the backup
+                before it.
+
+                - `Recreated`: the StatefulSet was recreated without its data.
+              type: string
+              enum:
+                - KeysDropped
+                - Recreated
+            since:
+              description: When the drop was found, or the StatefulSet was created.
+              $ref: "#/components/schemas/Instant"
+            message:
+              type: string
+            backupId:
+              description: The backup that holds the data. For `Recreated`, only in the list
+                of backups, if the caller may use that backup.
+              type: string
+          required:
+            - reason
+            - since
+            - message
+          additionalProperties: false
+      required:
+        - state
       additionalProperties: false
     ClusterStatusView:
       description: The connection status of one cluster.
@@ -4143,6 +2324,1944 @@ components:
         - stale
         - forbidden
         - failed
+    DeletedAppView:
+      description: An app whose StatefulSet was deleted after the backend had seen it.
+      type: object
+      properties:
+        claims:
+          description: The names of its PVCs.
+          type: array
+          items:
+            type: string
+        volumes:
+          description: The PersistentVolumes that are retained without their PVC.
+          type: array
+          items:
+            type: string
+        secrets:
+          description: The Secrets that this plugin created for it.
+          type: array
+          items:
+            type: string
+        pods:
+          description: Its pods that still run.
+          type: array
+          items:
+            type: string
+        snapshots:
+          description: The VolumeSnapshots of its PVCs.
+          type: array
+          items:
+            type: string
+        backups:
+          description: The backups of every app of its name, newest first.
+          type: array
+          items:
+            type: object
+            properties:
+              id:
+                type: string
+              createdAt:
+                $ref: "#/components/schemas/Instant"
+            required:
+              - id
+              - createdAt
+            additionalProperties: false
+        unknown:
+          description: The lists that may be incomplete, because their source could not be
+            read.
+          type: array
+          items:
+            type: string
+            enum:
+              - claims
+              - volumes
+              - secrets
+              - pods
+              - snapshots
+              - backups
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        deletedAt:
+          description: When the backend first found it missing, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - backups
+        - claims
+        - deletedAt
+        - pods
+        - ref
+        - secrets
+        - snapshots
+        - unknown
+        - volumes
+      additionalProperties: false
+    AppRef:
+      description: "Identifies an app: one StatefulSet in one cluster."
+      type: object
+      properties:
+        cluster:
+          type: string
+        namespace:
+          type: string
+        name:
+          type: string
+      required:
+        - cluster
+        - namespace
+        - name
+      additionalProperties: false
+    DescribedEntitiesView:
+      description: Response of `GET /entities`.
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/DescribedEntity"
+        complete:
+          description: Whether `items` is complete. Only then does a missing entity mean
+            that it was deleted. False if a cluster with app creation enabled is
+            not listed or not fully read, an app was just discovered, or the
+            caller cannot read every app.
+          type: boolean
+        incompleteClusters:
+          description: The clusters that make `complete` false. `items` is complete for
+            all others. Absent if there are none, or if the caller cannot read
+            every app.
+          type: array
+          items:
+            type: string
+        clusters:
+          description: Entities may be missing for a cluster that is not fully readable.
+          type: array
+          items:
+            $ref: "#/components/schemas/ClusterStatusView"
+      required:
+        - items
+        - complete
+        - clusters
+      additionalProperties: false
+    DescribedEntity:
+      description: A catalog component that is described on its StatefulSet.
+      type: object
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        entityRef:
+          description: "`component:namespace/name`, in lower case."
+          type: string
+          example: component:default/web
+        description:
+          $ref: "#/components/schemas/EntityDescription"
+        createdAt:
+          description: When the StatefulSet was created, ISO 8601. If several describe one
+            component, the oldest wins.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - ref
+        - entityRef
+        - description
+      additionalProperties: false
+    EntityDescription:
+      description: Catalog fields for a component that has no catalog-info.yaml. They
+        are stored as JSON on the StatefulSet, where the catalog reads them.
+      type: object
+      properties:
+        owner:
+          description: Entity reference of a group or user.
+          type: string
+        title:
+          type: string
+          minLength: 1
+          maxLength: 100
+        description:
+          type: string
+          minLength: 1
+          maxLength: 500
+        system:
+          description: Entity reference of a system.
+          type: string
+        lifecycle:
+          description: "Default: `experimental`."
+          type: string
+        tags:
+          type: array
+          items:
+            type: string
+      required:
+        - owner
+      additionalProperties: false
+    FleetStreamMessage:
+      description: >-
+        Messages of `GET /events`, the fleet stream. A client first requests the
+        list, then the changes after its revision (`?after=`).
+
+
+        - `changes`: new or changed rows, and apps that were deleted or are no
+        longer readable. If the status of any cluster changed, `clusters` lists
+        all clusters, and `problems` is set as in `AppListView`.
+
+        - `resync`: the changes since `after` are no longer available, or the
+        client's permissions have grown. Request the list again.
+      oneOf:
+        - type: object
+          properties:
+            type:
+              type: string
+              const: changes
+            revision:
+              $ref: "#/components/schemas/Count"
+            asOf:
+              $ref: "#/components/schemas/Instant"
+            sentAt:
+              $ref: "#/components/schemas/Instant"
+            changed:
+              type: array
+              items:
+                $ref: "#/components/schemas/AppSummary"
+            removed:
+              type: array
+              items:
+                $ref: "#/components/schemas/AppRef"
+            clusters:
+              type: array
+              items:
+                $ref: "#/components/schemas/ClusterStatusView"
+            problems:
+              type: array
+              items:
+                type: string
+          required:
+            - type
+            - revision
+            - asOf
+            - changed
+            - removed
+            - sentAt
+          additionalProperties: false
+        - $ref: "#/components/schemas/Heartbeat"
+        - description: Request the list again.
+          type: object
+          properties:
+            type:
+              type: string
+              const: resync
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+          required:
+            - type
+            - revision
+            - reason
+          additionalProperties: false
+        - $ref: "#/components/schemas/StreamError"
+    Heartbeat:
+      description: Nothing has changed.
+      type: object
+      properties:
+        type:
+          type: string
+          const: heartbeat
+        revision:
+          $ref: "#/components/schemas/Count"
+        asOf:
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          $ref: "#/components/schemas/Instant"
+      required:
+        - type
+        - revision
+        - asOf
+        - sentAt
+      additionalProperties: false
+    StreamError:
+      description: The stream ends with this error.
+      type: object
+      properties:
+        type:
+          type: string
+          const: error
+        revision:
+          $ref: "#/components/schemas/Count"
+        message:
+          type: string
+      required:
+        - type
+        - revision
+        - message
+      additionalProperties: false
+    AppView:
+      type: object
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        kind:
+          $ref: "#/components/schemas/AppKindName"
+        provider:
+          description: The ID of the member health provider of an app of kind `other`,
+            such as etcd.
+          type: string
+        revision:
+          description: Increases with each change of this app. Never `0`.
+          type: integer
+          minimum: 1
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          description: When the backend sent the view, by the same clock as `asOf`; the
+            difference is the age of the data. Absent in a view that was not
+            sent.
+          $ref: "#/components/schemas/Instant"
+        verdict:
+          $ref: "#/components/schemas/Verdict"
+        operation:
+          description: The run that is in progress or has left something behind.
+          type: object
+          properties:
+            id:
+              description: ID of the run.
+              type: string
+            repair:
+              type: string
+            state:
+              description: "`unfinished`: the run ended early, and the cluster still has a
+                change of it."
+              type: string
+              enum:
+                - running
+                - unfinished
+            step:
+              description: The step that is due or that stopped, counted from 1.
+              type: integer
+            steps:
+              type: integer
+          required:
+            - id
+            - repair
+            - state
+            - step
+            - steps
+          additionalProperties: false
+        set:
+          $ref: "#/components/schemas/SetView"
+        siblings:
+          description: StatefulSets that share a client Service, a PDB or a peer list with
+            the app. Absent if there are none.
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              readyPods:
+                type: integer
+              isReadable:
+                description: Set if the caller may read that app.
+                type: boolean
+            required:
+              - name
+              - readyPods
+            additionalProperties: false
+        description:
+          description: How the replicas of an app that the plugin does not query relate.
+            An absent fact is unknown.
+          type: object
+          properties:
+            members:
+              description: The replicas, with those of siblings that share its votes or its
+                data.
+              $ref: "#/components/schemas/Count"
+            votes:
+              type: object
+              properties:
+                value:
+                  type: boolean
+                source:
+                  description: Where a fact about an app comes from. `app` stands for what its
+                    members or pod labels report.
+                  type: string
+                  enum:
+                    - app
+                    - annotation
+                    - config
+                    - image
+                    - template
+              required:
+                - value
+                - source
+              additionalProperties: true
+            data:
+              description: What each replica has. With `own`, no replica has another's data.
+              type: object
+              properties:
+                value:
+                  type: string
+                  enum:
+                    - all
+                    - part
+                    - own
+                    - none
+                source:
+                  description: Where a fact about an app comes from. `app` stands for what its
+                    members or pod labels report.
+                  type: string
+                  enum:
+                    - app
+                    - annotation
+                    - config
+                    - image
+                    - template
+              required:
+                - value
+                - source
+              additionalProperties: true
+            volumes:
+              description: The volumes that hold the data.
+              type: object
+              properties:
+                value:
+                  type: array
+                  items:
+                    type: string
+                source:
+                  description: Where a fact about an app comes from. `app` stands for what its
+                    members or pod labels report.
+                  type: string
+                  enum:
+                    - app
+                    - annotation
+                    - config
+                    - image
+                    - template
+              required:
+                - value
+                - source
+              additionalProperties: true
+          required:
+            - members
+          additionalProperties: false
+        quorum:
+          $ref: "#/components/schemas/QuorumView"
+        certificateExpiresAt:
+          description: When the first of the servers' TLS certificates expires. Absent
+            without TLS, or if no certificate can be read.
+          $ref: "#/components/schemas/Instant"
+        identities:
+          type: array
+          items:
+            $ref: "#/components/schemas/IdentityView"
+        otherMembers:
+          description: Members that match no replica. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/MemberView"
+          minItems: 1
+        leftoverClaims:
+          description: PVCs of ordinals that no longer exist, and those that a restore set
+            aside. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/ClaimView"
+          minItems: 1
+        settings:
+          description: A fixed list for each kind of app. Keys and tokens are shown only
+            as `set`. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/DetectedSetting"
+          minItems: 1
+        notLive:
+          description: Resources whose data is not live, with the reason. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/ResourceFreshness"
+          minItems: 1
+        probingOff:
+          description: Why members were not queried.
+          type: string
+        usageUnknown:
+          description: Why disk usage is unknown.
+          type: string
+        entityRefs:
+          description: Entities whose annotations select the app, and entities that the
+            StatefulSet is linked to, if the caller can read them in the
+            catalog. Streams have only the linked entities, whether or not they
+            exist. Omitted if empty.
+          type: array
+          items:
+            type: string
+          minItems: 1
+        pointedAt:
+          description: Entities that the StatefulSet is linked to, whether or not they
+            exist. Only their owners are notified of changes. Omitted if equal
+            to entityRefs.
+          type: array
+          items:
+            type: string
+        timeline:
+          description: Sequence number of the newest timeline entry. When it changes,
+            reload the timeline.
+          $ref: "#/components/schemas/Count"
+        advice:
+          description: Number of recommendations by severity. Absent if they were not
+            checked.
+          type: object
+          properties:
+            high:
+              $ref: "#/components/schemas/Count"
+            medium:
+              $ref: "#/components/schemas/Count"
+            low:
+              $ref: "#/components/schemas/Count"
+          required:
+            - high
+            - medium
+            - low
+          additionalProperties: false
+        adviceReasons:
+          description: The recommendations that `advice` counts. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/AdviceReason"
+        copies:
+          description: On how many separate disks the ready replicas keep the data, if on
+            several.
+          type: integer
+        keptStorage:
+          description: "For an app without replicas: the durability of the PVCs that it
+            keeps."
+          $ref: "#/components/schemas/Survival"
+        hasOneRevision:
+          description: There is no revision to roll back to.
+          type: boolean
+        protection:
+          description: The backend sets it for every app.
+          $ref: "#/components/schemas/Protection"
+        backup:
+          description: Absent unless backups are enabled for the app.
+          $ref: "#/components/schemas/BackupStatus"
+        snapshots:
+          $ref: "#/components/schemas/SnapshotsView"
+        hasSingleCopy:
+          description: Some data has one copy, or none that outlives its pod, and no
+            snapshot or backup from the last 30 days.
+          type: boolean
+        hasUnknownCopies:
+          description: It is unknown whether the data has a second copy.
+          type: boolean
+        hasBackupTool:
+          description: The annotation stateful-apps.io/snapshots, or its default, names a
+            backup tool.
+          type: boolean
+      required:
+        - ref
+        - kind
+        - revision
+        - asOf
+        - verdict
+        - set
+        - identities
+        - sentAt
+      additionalProperties: false
+    Verdict:
+      description: The status of a whole app.
+      type: object
+      properties:
+        state:
+          $ref: "#/components/schemas/HealthState"
+        reason:
+          description: Reason code in PascalCase, stable across versions.
+          type: string
+          pattern: ^[A-Z][A-Za-z]*$
+        sentence:
+          description: The status message, in English.
+          type: string
+        since:
+          description: When this status was first observed, ISO 8601 in whole seconds.
+            Absent while healthy.
+          $ref: "#/components/schemas/Instant"
+        next:
+          description: Absent if nothing is expected.
+          $ref: "#/components/schemas/NextStep"
+        evidence:
+          type: array
+          items:
+            $ref: "#/components/schemas/Evidence"
+        escalatedFrom:
+          description: Set if only the duration of an outage requires action. It is the
+            status without that rule, by which a waiting caller decides.
+          type: object
+          properties:
+            state:
+              $ref: "#/components/schemas/HealthState"
+            reason:
+              type: string
+              pattern: ^[A-Z][A-Za-z]*$
+          required:
+            - state
+            - reason
+          additionalProperties: false
+        checked:
+          $ref: "#/components/schemas/Checked"
+      required:
+        - evidence
+        - reason
+        - sentence
+        - state
+      additionalProperties: false
+    NextStep:
+      description: What the cluster or an operator is expected to do next, and when.
+        Timestamps derive from observed events, not from the time of the
+        assessment.
+      type: object
+      properties:
+        sentence:
+          description: "One English sentence: what the app is waiting for, or what an
+            operator must do."
+          type: string
+        since:
+          description: When it started, ISO 8601 in whole seconds. Absent if unknown.
+          $ref: "#/components/schemas/Instant"
+        command:
+          description: A shell command that performs the step or shows details.
+          type: string
+        by:
+          description: When it is usually finished, ISO 8601 in whole seconds. Absent if
+            unknown, or if it waits for an operator.
+          type: string
+          format: date-time
+        requests:
+          description: The operations that perform the step, best first. Each has its own
+            plan and prechecks.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRequest"
+      required:
+        - sentence
+      additionalProperties: false
+    RepairRequest:
+      description: A repair, maintenance operation or restore. For Consul, most of
+        them require a leader.
+      oneOf:
+        - description: Recovers from quorum loss with the surviving servers, which new
+            servers then join.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: quorum
+          required:
+            - repair
+          additionalProperties: false
+        - description: Removes a stale Raft peer.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: remove-peer
+            nodeId:
+              type: string
+              format: uuid
+          required:
+            - repair
+            - nodeId
+          additionalProperties: false
+        - description: Removes a failed member from gossip.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: force-leave
+            member:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - member
+          additionalProperties: false
+        - description: "`restart-pod` replaces one pod. `refresh-volume` deletes one
+            server's data and resyncs it on an empty PVC. `release-pod`
+            force-deletes a pod on a lost node. `recreate-claim` recreates a
+            lost PVC."
+          type: object
+          properties:
+            repair:
+              type: string
+              enum:
+                - restart-pod
+                - refresh-volume
+                - release-pod
+                - recreate-claim
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - ordinal
+          additionalProperties: false
+        - description: "`free-rollout` unblocks a rollout that a broken pod holds up.
+            `restart` replaces all pods. `roll-back` returns to the previous
+            revision."
+          type: object
+          properties:
+            repair:
+              type: string
+              enum:
+                - free-rollout
+                - restart
+                - roll-back
+          required:
+            - repair
+          additionalProperties: false
+        - type: object
+          properties:
+            repair:
+              type: string
+              const: scale
+            replicas:
+              type: integer
+              minimum: 0
+              maximum: 100
+          required:
+            - repair
+            - replicas
+          additionalProperties: false
+        - description: Grows the PVCs of all replicas. `template` names the PVC template
+            if there are several. It requires no leader.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: expand-volumes
+            size:
+              type: string
+              maxLength: 64
+            template:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - size
+          additionalProperties: false
+        - description: Moves a running Consul onto PVCs.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: add-storage
+            size:
+              type: string
+              maxLength: 64
+            storageClass:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - size
+          additionalProperties: false
+        - description: "`rescue-claim` keeps the data of a PVC that was deleted under its
+            pod. `delete-claim` deletes a leftover PVC."
+          type: object
+          properties:
+            repair:
+              type: string
+              enum:
+                - rescue-claim
+                - delete-claim
+            claim:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - claim
+          additionalProperties: false
+        - description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: snapshot-volumes
+            ordinal:
+              $ref: "#/components/schemas/Count"
+            name:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+          additionalProperties: false
+        - description: Deletes a set or a VolumeSnapshot that this plugin took.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: delete-snapshot
+            snapshot:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - snapshot
+          additionalProperties: false
+        - description: Restores a set or a VolumeSnapshot in place, and keeps the replaced
+            volumes.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: restore-volumes
+            snapshot:
+              type: string
+              maxLength: 253
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - snapshot
+          additionalProperties: false
+        - description: Sets the schedule of a Consul's backups, or of another app's
+            snapshots.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: set-schedule
+            schedule:
+              type: string
+              maxLength: 200
+          required:
+            - repair
+            - schedule
+          additionalProperties: false
+        - description: Mounts one replica's data from a set or a VolumeSnapshot in a
+            separate pod, for 24 hours. The default replica is the first in the
+            set.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: copy-snapshot
+            snapshot:
+              type: string
+              maxLength: 253
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - snapshot
+          additionalProperties: false
+        - description: Deletes the pod that copy-snapshot created, and its PVCs.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: delete-copy
+          required:
+            - repair
+          additionalProperties: false
+        - description: Changes settings of an app that the plugin created.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: update
+            settings:
+              $ref: "#/components/schemas/SettingsPatch"
+          required:
+            - repair
+            - settings
+          additionalProperties: false
+        - description: Moves Consul to another image.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: upgrade
+            image:
+              type: string
+              maxLength: 512
+          required:
+            - repair
+            - image
+          additionalProperties: false
+        - description: Reissues and reloads the server certificate of a Consul that the
+            plugin created. It requires no leader.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: renew-certificate
+          required:
+            - repair
+          additionalProperties: false
+        - description: "`form-cluster` corrects `bootstrap-expect` for empty servers.
+            `finish` completes a stopped run, and removes what it left."
+          type: object
+          properties:
+            repair:
+              type: string
+              enum:
+                - form-cluster
+                - finish
+          required:
+            - repair
+          additionalProperties: false
+        - description: Restores a whole backup, or only `keys`, or only the keys under
+            `prefix`. A selected key that the backup lacks is deleted.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: restore
+            backup:
+              description: ID of the backup.
+              type: string
+              maxLength: 100
+            keys:
+              type: array
+              items:
+                type: string
+                minLength: 1
+                maxLength: 2048
+              minItems: 1
+              maxItems: 100
+            prefix:
+              type: string
+              minLength: 1
+              maxLength: 2048
+            safetyBackup:
+              description: Restores without a safety backup, so the restore cannot be undone.
+              type: string
+              const: skip
+          required:
+            - repair
+            - backup
+          additionalProperties: false
+    SettingsPatch:
+      description: A JSON merge patch of the create action's input.
+      type: object
+      additionalProperties: {}
+    Evidence:
+      description: One fact that supports a status, with enough detail to look it up.
+      type: object
+      properties:
+        object:
+          description: "`Kind/name` of the Kubernetes object, or `Consul/<server>` for a
+            member's own response."
+          type: string
+        field:
+          description: The field's path in that object, the queried endpoint, or the name
+            of a remembered value.
+          type: string
+        value:
+          description: The value as text, cut to 200 characters.
+          type: string
+          maxLength: 200
+        at:
+          description: When the value was read or reported, ISO 8601 in whole seconds.
+            Absent if it equals the view's `asOf`.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - object
+        - field
+        - value
+      additionalProperties: false
+    SetView:
+      type: object
+      properties:
+        replicas:
+          $ref: "#/components/schemas/Count"
+        readyReplicas:
+          $ref: "#/components/schemas/Count"
+        startOrdinal:
+          $ref: "#/components/schemas/Count"
+        podManagementPolicy:
+          description: Omitted for the default, OrderedReady.
+          type: string
+          const: Parallel
+        updateStrategy:
+          description: Omitted for the default, RollingUpdate.
+          type: string
+          const: OnDelete
+        unknownStrategy:
+          description: An update strategy that the plugin does not support.
+          type: string
+        source:
+          description: The tool that manages the StatefulSet.
+          type: object
+          properties:
+            tool:
+              description: "`Operator` is any controller that sets a controlling
+                `ownerReference`."
+              type: string
+              enum:
+                - Argo CD
+                - Flux
+                - Helm
+                - Operator
+            name:
+              description: Its Application, Kustomization, HelmRelease or release, or the
+                owner as `Kind/name`.
+              type: string
+            isInferred:
+              description: Set if the only marker is a label that other tools can set too, or
+                a field manager, which names no Application.
+              type: boolean
+          required:
+            - tool
+            - name
+          additionalProperties: false
+        partition:
+          $ref: "#/components/schemas/Count"
+        claimRetention:
+          description: persistentVolumeClaimRetentionPolicy. Absent if both fields are the
+            default, Retain.
+          type: object
+          properties:
+            whenDeleted:
+              type: string
+              enum:
+                - Retain
+                - Delete
+            whenScaled:
+              type: string
+              enum:
+                - Retain
+                - Delete
+          required:
+            - whenDeleted
+            - whenScaled
+          additionalProperties: false
+        currentRevision:
+          type: string
+        updateRevision:
+          description: Omitted if it equals currentRevision.
+          type: string
+        rollout:
+          description: A summary of the rollout. Absent if none is in progress.
+          type: string
+        service:
+          type: string
+        isCreated:
+          description: The plugin created the app, and so can change and delete it.
+          type: boolean
+        address:
+          description: The Service through which clients reach the app. Absent if no
+            Service or port of the app is known.
+          type: object
+          properties:
+            service:
+              type: string
+            scheme:
+              type: string
+              enum:
+                - http
+                - https
+            port:
+              type: integer
+            isHeadless:
+              description: Set if `port` is that of the pods, which the Service need not list.
+              type: boolean
+          required:
+            - service
+            - scheme
+            - port
+          additionalProperties: false
+        serviceHeadless:
+          description: "`unknown` without permission to list Services."
+          type: string
+          enum:
+            - "yes"
+            - "no"
+            - missing
+            - unknown
+        budgets:
+          description: PodDisruptionBudgets. Omitted if empty.
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              disruptionsAllowed:
+                $ref: "#/components/schemas/Count"
+            required:
+              - name
+              - disruptionsAllowed
+            additionalProperties: false
+          minItems: 1
+        apart:
+          description: Whether one node failure can take down several pods. Omitted for a
+            single pod, or if it is unknown what spreads the pods.
+          type: object
+          properties:
+            verdict:
+              type: string
+              enum:
+                - kept
+                - by-chance
+                - shared
+            sentence:
+              type: string
+          required:
+            - verdict
+            - sentence
+          additionalProperties: false
+      required:
+        - replicas
+        - readyReplicas
+        - startOrdinal
+        - service
+        - serviceHeadless
+      additionalProperties: false
+    QuorumView:
+      description: The quorum of a Consul cluster, or of an app with a member health
+        provider.
+      type: object
+      properties:
+        leader:
+          description: Name of the leader as the servers agree on it. Absent if there is
+            none.
+          type: string
+        voters:
+          description: The number of voters in the Raft configuration. This and the next
+            two fields are absent if unknown.
+          $ref: "#/components/schemas/Count"
+        aliveVoters:
+          description: Voters that are alive and follow the leader, if there is a leader.
+          $ref: "#/components/schemas/Count"
+        needed:
+          description: Voters that must be alive for writes.
+          $ref: "#/components/schemas/Count"
+        unknownVoters:
+          description: Voters that are known neither as alive nor as dead. Absent if there
+            are none.
+          $ref: "#/components/schemas/Count"
+        canLose:
+          description: How many more server failures are tolerated before writes stop.
+            Absent if unknown.
+          $ref: "#/components/schemas/Count"
+        sentence:
+          description: For example "Can tolerate 1 more server failure."
+          type: string
+      required:
+        - sentence
+      additionalProperties: false
+    IdentityView:
+      type: object
+      properties:
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        name:
+          description: Name of the pod, whether it exists or not.
+          type: string
+        state:
+          $ref: "#/components/schemas/HealthState"
+        reason:
+          description: The reason code of the state.
+          type: string
+          pattern: ^[A-Z][A-Za-z]*$
+        sentence:
+          description: The status message of the replica.
+          type: string
+        since:
+          description: When this status was first observed, in whole seconds. Absent while
+            healthy.
+          $ref: "#/components/schemas/Instant"
+        next:
+          description: What is expected next, if anything.
+          $ref: "#/components/schemas/NextStep"
+        wait:
+          description: Set while its pod has an announced wait that has not reached its
+            limit.
+          $ref: "#/components/schemas/WaitView"
+        probeOutput:
+          description: The output of the failing probe. Only for callers who may read the
+            app's logs.
+          type: string
+        role:
+          description: "`condemned`: beyond `spec.replicas`, and about to be removed.
+            Omitted for a regular replica."
+          type: string
+          enum:
+            - condemned
+        pod:
+          description: Absent if the replica has no pod.
+          $ref: "#/components/schemas/PodView"
+        place:
+          $ref: "#/components/schemas/PlaceView"
+        dns:
+          description: Omitted if the DNS name resolves.
+          $ref: "#/components/schemas/DnsView"
+        waitsFor:
+          description: What it is waiting for in an ordered rollout.
+          type: string
+        turn:
+          description: Position among the pods that the rollout has yet to update. The pod
+            at 1 is next. Absent if no rollout will update it.
+          type: object
+          properties:
+            at:
+              type: integer
+              minimum: 1
+            of:
+              type: integer
+              minimum: 1
+          required:
+            - at
+            - of
+          additionalProperties: false
+        volumes:
+          type: array
+          items:
+            $ref: "#/components/schemas/VolumeView"
+        data:
+          description: "What the replica reports about its data. Absent if unknown.
+            `present` data may be outdated. `started-empty`: its cluster formed
+            without the earlier data. `only-copy`: no other voter of the Consul
+            cluster has the data. `empty`: it has no Raft log."
+          type: string
+          enum:
+            - present
+            - only-copy
+            - empty
+            - started-empty
+        member:
+          $ref: "#/components/schemas/MemberView"
+        page:
+          $ref: "#/components/schemas/PageView"
+        health:
+          description: Set if the app has a member health provider.
+          $ref: "#/components/schemas/MemberHealthView"
+        appRole:
+          description: The role that the pod's labels or Patroni's annotation show.
+          type: object
+          properties:
+            name:
+              description: "`primary`, `replica`, or labels such as `db-active=true`."
+              type: string
+            isPrimary:
+              type: boolean
+            timeline:
+              description: Only for Patroni, like `lagBytes`.
+              type: integer
+            lagBytes:
+              description: Pods report at different moments, so it can include ten seconds of
+                writes.
+              type: integer
+          required:
+            - name
+          additionalProperties: false
+        replaced:
+          description: The latest replacement.
+          $ref: "#/components/schemas/ReplacementView"
+      required:
+        - ordinal
+        - name
+        - state
+        - reason
+        - sentence
+        - volumes
+      additionalProperties: false
+    WaitView:
+      description: What a pod that does not run is waiting for, as an event has
+        announced it.
+      type: object
+      properties:
+        for:
+          description: A new node, a new volume, a volume's move between nodes, or the
+            copy of its data.
+          type: string
+          enum:
+            - node
+            - provisioner
+            - attachment
+            - restore
+        since:
+          description: When it was first announced, in whole seconds.
+          $ref: "#/components/schemas/Instant"
+        until:
+          description: Its limit, in whole seconds.
+          type: string
+          format: date-time
+      required:
+        - for
+        - since
+        - until
+      additionalProperties: false
+    PodView:
+      type: object
+      properties:
+        uid:
+          type: string
+        phase:
+          type: string
+        reason:
+          description: The reason of a waiting container, or else of the pod.
+          type: string
+        message:
+          type: string
+        ready:
+          type: boolean
+        restarts:
+          description: "Counted as in `kubectl get pods`: regular init containers count
+            only until the pod is initialized."
+          $ref: "#/components/schemas/Count"
+        image:
+          description: The image of the app's container, or else of the first.
+          type: string
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        deletionAt:
+          description: The deletion deadline, if the pod is being deleted.
+          $ref: "#/components/schemas/Instant"
+        ip:
+          type: string
+        revision:
+          description: Which of the StatefulSet's revisions the pod has. Omitted if the
+            StatefulSet has only one revision.
+          type: string
+          enum:
+            - current
+            - update
+            - other
+        containers:
+          type: array
+          items:
+            type: string
+      required:
+        - uid
+        - phase
+        - ready
+        - restarts
+        - containers
+      additionalProperties: false
+    PlaceView:
+      type: object
+      properties:
+        node:
+          type: string
+        zone:
+          type: string
+        nodeReady:
+          description: The node's Ready condition. Absent without permission to list nodes.
+          type: string
+          enum:
+            - "True"
+            - "False"
+            - Unknown
+      required:
+        - node
+      additionalProperties: false
+    DnsView:
+      description: Whether a replica's DNS name (see `dnsNameOf`) resolves.
+      type: object
+      properties:
+        resolvable:
+          type: string
+          enum:
+            - "no"
+            - unknown
+        why:
+          description: Why, in one sentence, unless `yes`.
+          type: string
+      required:
+        - resolvable
+      additionalProperties: false
+    VolumeView:
+      description: If no volume covers the app's data directory, that directory
+        appears with the source `container` and has only name, source and
+        survival.
+      type: object
+      properties:
+        name:
+          description: Name of the pod's volume; for a path without a volume, that path.
+          type: string
+        mountPath:
+          type: string
+        source:
+          description: Volume source as in the API, or `container` for a path that no
+            volume covers.
+          type: string
+        survival:
+          $ref: "#/components/schemas/Survival"
+        sentence:
+          description: One sentence on what a restart, a pod loss and a node loss cost.
+            Omitted for a plain container directory.
+          type: string
+        isSurvivalAssumed:
+          description: Set if the volume is only assumed to survive its node, because its
+            CSI driver is not known.
+          type: boolean
+        singleCopy:
+          description: Only with `dies-with-node`, if no node affinity names the node.
+          $ref: "#/components/schemas/SingleCopy"
+        claim:
+          $ref: "#/components/schemas/ClaimView"
+        usedBytes:
+          $ref: "#/components/schemas/Count"
+        capacityBytes:
+          $ref: "#/components/schemas/Count"
+        inodesUsed:
+          $ref: "#/components/schemas/Count"
+        inodes:
+          $ref: "#/components/schemas/Count"
+        usedPercent:
+          description: The percentage of the capacity that is not available. Only for
+            writable PVCs.
+          $ref: "#/components/schemas/Count"
+        sharedDisk:
+          description: The figures are those of a disk much larger than the PVC.
+          type: boolean
+        fill:
+          description: Absent if the volume has enough space, or if its usage is unknown.
+          type: string
+          enum:
+            - full
+            - filling
+        fullInSeconds:
+          description: The time left at the current growth. Only while it is `filling`.
+          $ref: "#/components/schemas/Count"
+        holdsData:
+          description: Whether it holds the app's data. Absent if it does not, or if that
+            is unknown.
+          type: boolean
+        content:
+          description: Without holdsData, whether the volume is scratch space or may hold
+            data.
+          type: string
+          enum:
+            - scratch
+            - maybe-data
+        isGuess:
+          description: Set if holdsData or content is inferred from names and mount paths.
+          type: boolean
+      required:
+        - name
+        - source
+        - survival
+      additionalProperties: false
+    SingleCopy:
+      description: >-
+        How the only copy of a volume without node affinity relates to its pod.
+
+
+        - `lost-on-move`: a pod on another node gets an empty volume.
+
+        - `holds-pod`: the copy is on the pod's node, and the pod runs nowhere
+        else.
+
+        - `unknown-node`: the pod can move, and the copy may be on any node.
+      type: string
+      enum:
+        - lost-on-move
+        - holds-pod
+        - unknown-node
+    ClaimView:
+      type: object
+      properties:
+        name:
+          description: Omitted if it is the volume's name, a dash and the pod's name.
+          type: string
+        uid:
+          description: The backend does not send it, because UIDs do not compress.
+          type: string
+        phase:
+          type: string
+          enum:
+            - Pending
+            - Bound
+            - Lost
+            - Unknown
+            - Missing
+        why:
+          description: Why it is not bound.
+          type: string
+        comesWithPod:
+          description: The PVC is missing, which is expected, because Kubernetes creates
+            it with the next pod.
+          type: boolean
+        requestedBytes:
+          description: Omitted if it equals actualBytes.
+          $ref: "#/components/schemas/Count"
+        actualBytes:
+          $ref: "#/components/schemas/Count"
+        resize:
+          description: Omitted unless requestedBytes exceeds actualBytes.
+          type: object
+          properties:
+            state:
+              description: "`needs-restart`: the file system grows when the pod is replaced."
+              type: string
+              enum:
+                - in-progress
+                - needs-restart
+                - failed
+            isDeferred:
+              description: Set if it fails only until the provider allows another change.
+              type: boolean
+            sentence:
+              type: string
+          required:
+            - state
+            - sentence
+          additionalProperties: true
+        templateBytes:
+          description: The size in volumeClaimTemplates, if the PVC differs.
+          $ref: "#/components/schemas/Count"
+        storageClass:
+          type: string
+        accessModes:
+          type: array
+          items:
+            type: string
+        reclaimPolicy:
+          type: string
+        volume:
+          type: string
+        pinnedTo:
+          description: Nodes or zones that the bound volume can be used from.
+          type: array
+          items:
+            type: string
+        deletionAt:
+          $ref: "#/components/schemas/Instant"
+        createdAt:
+          description: For a leftover PVC, when it was created.
+          $ref: "#/components/schemas/Instant"
+        replacedIn:
+          description: For a volume that a restore has replaced, the set whose restore
+            brings it back.
+          type: string
+      required:
+        - phase
+      additionalProperties: false
+    MemberView:
+      type: object
+      properties:
+        name:
+          description: Omitted if it equals the replica's name.
+          type: string
+        address:
+          description: The gossip address. Omitted if it equals the pod's IP.
+          type: string
+        nodeId:
+          type: string
+        role:
+          type: string
+          enum:
+            - server
+            - client
+        gossip:
+          type: string
+          enum:
+            - alive
+            - leaving
+            - left
+            - failed
+            - unknown
+        raft:
+          type: string
+          enum:
+            - leader
+            - follower
+            - candidate
+            - none
+            - unknown
+        voter:
+          type: boolean
+        lastIndex:
+          $ref: "#/components/schemas/Count"
+        lastTerm:
+          $ref: "#/components/schemas/Count"
+        lastContactMs:
+          type: number
+          minimum: 0
+        build:
+          type: string
+        seenAliveBy:
+          description: Ordinals of the servers that see this member alive.
+          type: array
+          items:
+            $ref: "#/components/schemas/Count"
+        error:
+          description: Why some of its fields are unknown.
+          type: string
+        probedAt:
+          description: When it was last queried, in whole seconds.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - role
+        - gossip
+      additionalProperties: false
+    PageView:
+      type: object
+      properties:
+        path:
+          description: "The requested path. Default: `/`."
+          type: string
+        status:
+          type: integer
+        title:
+          type: string
+        sha256:
+          type: string
+          pattern: ^[0-9a-f]{64}$
+        bytes:
+          $ref: "#/components/schemas/Count"
+        sibling:
+          description: How the page compares with those of the other replicas. Absent if
+            there is nothing to compare.
+          type: string
+          enum:
+            - same
+            - different
+        sameAs:
+          description: Ordinals that serve the same content.
+          type: array
+          items:
+            $ref: "#/components/schemas/Count"
+        error:
+          type: string
+        probedAt:
+          $ref: "#/components/schemas/Instant"
+      additionalProperties: false
+    MemberHealthView:
+      description: The health of a replica's member, in an app that has a provider.
+      type: object
+      properties:
+        id:
+          description: "The member's ID, as `members` lists it: letters, digits and
+            `._:[]-`."
+          type: string
+        role:
+          description: "`electing` is a member that has no role until it finds a leader,
+            and implies `hasLeader: false`. `unknown` counts as no response."
+          type: string
+          enum:
+            - leader
+            - follower
+            - learner
+            - electing
+            - unknown
+        hasLeader:
+          description: Whether the member knows a leader. It is healthy only if this is
+            `true`.
+          type: boolean
+        serving:
+          description: Whether its own health check passes. It is healthy only if this is
+            `true`.
+          type: boolean
+        stopBlocker:
+          description: Why this member must not be stopped now, in full sentences. It does
+            not affect the status.
+          type: string
+        applied:
+          description: The index of the last log entry that it has applied.
+          $ref: "#/components/schemas/Count"
+        lag:
+          description: Log entries that it is behind the leader, approximately.
+          $ref: "#/components/schemas/Count"
+        isBehind:
+          description: Set if `lag` exceeds the provider's limit.
+          type: boolean
+        problems:
+          description: Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/MemberProblem"
+        error:
+          description: Why some of its fields are unknown.
+          type: string
+        probedAt:
+          description: When it was last queried, in whole seconds.
+          $ref: "#/components/schemas/Instant"
+      additionalProperties: false
+      required:
+        - role
+    MemberProblem:
+      description: Something that a member reports about itself or its cluster.
+      type: object
+      properties:
+        severity:
+          description: '`critical` makes the status "Action required". A `warning` is only
+            shown.'
+          type: string
+          enum:
+            - warning
+            - critical
+        message:
+          description: What is wrong and what it causes, in full sentences.
+          type: string
+        fix:
+          description: What the operator must do, in full sentences.
+          type: string
+        effect:
+          description: >-
+            For a problem with a part of the data. It refuses no operation,
+            whatever its severity.
+
+
+            - `writes-fail`: that part takes no writes. The app is not healthy,
+            and a   `warning` requires action after a minute.
+
+            - `catching-up`: the member's copy is behind. The app is not
+            healthy, and a   restart waits.
+
+            - `unchecked`: its health is unknown, so the app reads "Pods ready".
+            With the   role `unknown`, the provider does not apply to this
+            member at all.
+          type: string
+          enum:
+            - writes-fail
+            - catching-up
+            - unchecked
+      required:
+        - severity
+        - message
+      additionalProperties: false
+    ReplacementView:
+      type: object
+      properties:
+        at:
+          $ref: "#/components/schemas/Instant"
+        fromUid:
+          type: string
+        toUid:
+          description: Omitted in a replica's view if it is the current pod.
+          type: string
+        claim:
+          type: string
+          enum:
+            - same
+            - new
+            - none
+            - unknown
+        nodeId:
+          type: string
+          enum:
+            - same
+            - new
+            - unknown
+      required:
+        - at
+        - fromUid
+        - claim
+        - nodeId
+      additionalProperties: true
+    DetectedSetting:
+      description: One setting of an app, and where it was read.
+      type: object
+      properties:
+        name:
+          description: The app's own name for the setting, for example `data-dir`.
+          type: string
+        value:
+          description: The value as text. Keys and tokens are shown only as `set`.
+          type: string
+        source:
+          description: Where it was read. `config` is inline configuration in the pod
+            template, `ports` is the container's ports, and `server` is what the
+            running servers report.
+          type: string
+          enum:
+            - args
+            - config
+            - env
+            - ports
+            - image
+            - default
+            - server
+            - annotation
+      required:
+        - name
+        - value
+        - source
+      additionalProperties: false
+    SnapshotsView:
+      type: object
+      properties:
+        items:
+          description: Newest first. Of the snapshots without a set, only the newest 100.
+          type: array
+          items:
+            $ref: "#/components/schemas/SnapshotView"
+        omitted:
+          description: How many older ones are not listed. None of them belongs to a set.
+          $ref: "#/components/schemas/Count"
+        unavailable:
+          description: What is missing for snapshots of this app.
+          type: string
+        newestAt:
+          description: When the newest ready snapshot of this app was taken.
+          type: string
+        notRestored:
+          description: "Set for apps that are not restored from snapshots: why, and what
+            to use instead."
+          type: string
+        copy:
+          description: The pod that `copy-snapshot` created, until its PVCs are gone.
+          $ref: "#/components/schemas/SnapshotCopyView"
+      required:
+        - items
+      additionalProperties: false
+    SnapshotView:
+      description: One VolumeSnapshot. It is crash-consistent, and not a verified backup.
+      type: object
+      properties:
+        name:
+          type: string
+        claim:
+          type: string
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        state:
+          type: string
+          enum:
+            - ready
+            - pending
+            - deleting
+        takenAt:
+          type: string
+        bytes:
+          type: number
+        error:
+          type: string
+        set:
+          description: Absent if another tool took it.
+          type: string
+        scheduledSet:
+          description: The name of its set, if snapscheduler took it.
+          type: string
+        deletionPolicy:
+          type: string
+        isForeign:
+          description: Set if it is from an earlier app of the same name, and not known to
+            have the same owner.
+          type: boolean
+      required:
+        - name
+        - claim
+        - ordinal
+        - state
+      additionalProperties: false
+    SnapshotCopyView:
+      description: A pod that mounts one replica's data from a snapshot, beside the
+        running app.
+      type: object
+      properties:
+        pod:
+          type: string
+        snapshot:
+          description: The set or VolumeSnapshot that it has the data of.
+          type: string
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        state:
+          description: That of its PVCs. The pod starts once they are `provisioned` and
+            its image is pulled.
+          type: string
+          enum:
+            - provisioning
+            - provisioned
+            - deleting
+        problem:
+          description: What its recent events report against it, such as an image that
+            cannot be pulled.
+          type: string
+        expiresAt:
+          description: When the backend deletes it, if repairs are enabled in its namespace.
+          $ref: "#/components/schemas/Instant"
+        command:
+          description: Opens a shell in it.
+          type: string
+      required:
+        - pod
+        - snapshot
+        - ordinal
+        - state
+        - expiresAt
+        - command
+      additionalProperties: false
+    AppStreamMessage:
+      description: Messages of the event stream of one app. Each carries the revision
+        by which to resume (`?after=`). `asOf` and `sentAt` are as in `AppView`.
+      oneOf:
+        - type: object
+          properties:
+            type:
+              type: string
+              const: view
+            revision:
+              $ref: "#/components/schemas/Count"
+            view:
+              $ref: "#/components/schemas/AppView"
+          required:
+            - type
+            - revision
+            - view
+          additionalProperties: false
+        - $ref: "#/components/schemas/Heartbeat"
+        - description: The StatefulSet was deleted; the stream ends.
+          type: object
+          properties:
+            type:
+              type: string
+              const: gone
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+          required:
+            - type
+            - revision
+            - reason
+          additionalProperties: false
+        - $ref: "#/components/schemas/StreamError"
+    HistoryView:
+      description: An entry of `GET /apps/{cluster}/{namespace}/{name}/history`.
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: true
+            properties:
+              at:
+                $ref: "#/components/schemas/Instant"
+              fromUid:
+                type: string
+              toUid:
+                description: Omitted in a replica's view if it is the current pod.
+                type: string
+              claim:
+                type: string
+                enum:
+                  - same
+                  - new
+                  - none
+                  - unknown
+              nodeId:
+                type: string
+                enum:
+                  - same
+                  - new
+                  - unknown
+              ordinal:
+                $ref: "#/components/schemas/Count"
+            required:
+              - ordinal
+              - at
+              - fromUid
+              - toUid
+              - claim
+              - nodeId
+          maxItems: 200
+      required:
+        - items
+      additionalProperties: false
     TimelineView:
       description: Response of `GET /apps/{cluster}/{namespace}/{name}/timeline`.
       type: object
@@ -4239,31 +4358,6 @@ components:
         - claim
         - cluster
         - action
-    Evidence:
-      description: One fact that supports a status, with enough detail to look it up.
-      type: object
-      properties:
-        object:
-          description: "`Kind/name` of the Kubernetes object, or `Consul/<server>` for a
-            member's own response."
-          type: string
-        field:
-          description: The field's path in that object, the queried endpoint, or the name
-            of a remembered value.
-          type: string
-        value:
-          description: The value as text, cut to 200 characters.
-          type: string
-          maxLength: 200
-        at:
-          description: When the value was read or reported, ISO 8601 in whole seconds.
-            Absent if it equals the view's `asOf`.
-          $ref: "#/components/schemas/Instant"
-      required:
-        - object
-        - field
-        - value
-      additionalProperties: false
     TrendsView:
       description: Response of `GET /apps/{cluster}/{namespace}/{name}/trends`.
       type: object
@@ -5689,6 +5783,20 @@ components:
         - message
         - count
       additionalProperties: false
+    ChangeTotals:
+      type: object
+      properties:
+        added:
+          $ref: "#/components/schemas/Count"
+        changed:
+          $ref: "#/components/schemas/Count"
+        removed:
+          $ref: "#/components/schemas/Count"
+      required:
+        - added
+        - changed
+        - removed
+      additionalProperties: false
     RecordChanges:
       description: What a restore does to the records of one type.
       type: object
@@ -5725,6 +5833,60 @@ components:
         - type
         - title
         - totals
+      additionalProperties: false
+    RepairApproval:
+      description: Body of `POST /apps/{cluster}/{namespace}/{name}/repairs`.
+      type: object
+      properties:
+        id:
+          description: ID of the new repair. Generated if omitted. Repeating an approval
+            with the same ID returns the same repair.
+          type: string
+          format: uuid
+        request:
+          $ref: "#/components/schemas/RepairRequest"
+        planId:
+          description: ID of the reviewed plan. No other plan is run. The approval is
+            refused if the plan has changed.
+          type: string
+        expiresAt:
+          description: Expiry of the reviewed plan; request the plan again after this
+            time. A value beyond a plan's maximum lifetime is refused.
+          $ref: "#/components/schemas/Instant"
+        name:
+          description: Name of the StatefulSet, typed by the approver.
+          type: string
+          maxLength: 253
+        acceptsLoss:
+          description: Must be true if the plan has a `loss`, or a risk with `isLoss`.
+          type: boolean
+        acceptsStaleSurvivor:
+          description: Accepts that a later leader wrote entries that no surviving server
+            has, or that the survivor's log is hidden. Required if the plan has
+            loss.isSurvivorStale.
+          type: boolean
+        acceptsForeignBackup:
+          description: Confirms a backup of another app or owner. Required if the plan has
+            loss.isForeignBackup.
+          type: boolean
+        acceptsRisks:
+          description: The codes of the accepted risks, including all with isRequired.
+            Absent means none.
+          type: array
+          items:
+            type: string
+            maxLength: 64
+          maxItems: 32
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 500
+      required:
+        - request
+        - planId
+        - expiresAt
+        - name
+        - reason
       additionalProperties: false
     RepairBackupsView:
       description: Response of `GET
@@ -6136,58 +6298,6 @@ components:
         - state
         - startedAt
       additionalProperties: false
-    BackupStatus:
-      description: The state of an app's backups, for the status line, the card and
-        the fleet page.
-      type: object
-      properties:
-        state:
-          description: "`failed`: the latest attempt failed, or no store is set.
-            `overdue`: a scheduled backup is missing. `none`: no backup yet."
-          type: string
-          enum:
-            - ok
-            - failed
-            - overdue
-            - none
-        lastAt:
-          description: When the newest verified backup was taken.
-          $ref: "#/components/schemas/Instant"
-        graceEndsAt:
-          description: "For `none` in an app's view or summary: the end of the first hour
-            of an app with PVCs. Until then, the UI does not warn."
-          $ref: "#/components/schemas/Instant"
-        missingData:
-          description: Set while an earlier backup holds data that the cluster lacks.
-          type: object
-          properties:
-            reason:
-              description: >-
-                - `KeysDropped`: a backup has far fewer keys than the backup
-                before it.
-
-                - `Recreated`: the StatefulSet was recreated without its data.
-              type: string
-              enum:
-                - KeysDropped
-                - Recreated
-            since:
-              description: When the drop was found, or the StatefulSet was created.
-              $ref: "#/components/schemas/Instant"
-            message:
-              type: string
-            backupId:
-              description: The backup that holds the data. For `Recreated`, only in the list
-                of backups, if the caller may use that backup.
-              type: string
-          required:
-            - reason
-            - since
-            - message
-          additionalProperties: false
-      required:
-        - state
-      additionalProperties: false
     BackupDiff:
       description: "Response of `GET
         /apps/{cluster}/{namespace}/{name}/backups/{id}/diff`: the effect of a
@@ -6274,6 +6384,168 @@ components:
         - key
         - change
       additionalProperties: false
+    ClusterForecastRequest:
+      description: Body of `POST /forecast`.
+      oneOf:
+        - description: A node is lost permanently.
+          type: object
+          additionalProperties: false
+          properties:
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              description: "Page size. Default: 50."
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              description: The `nextCursor` of the previous page.
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              description: What `gate` accepts, each as a finding begins, such as
+                `shop/db=down` or `shop/db=unhealthy`.
+              type: array
+              items:
+                type: string
+                maxLength: 600
+              maxItems: 200
+            type:
+              type: string
+              const: lose-node
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+          required:
+            - cluster
+            - node
+            - type
+        - description: A node is drained with kubectl drain.
+          type: object
+          additionalProperties: false
+          properties:
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              description: "Page size. Default: 50."
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              description: The `nextCursor` of the previous page.
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              description: What `gate` accepts, each as a finding begins, such as
+                `shop/db=down` or `shop/db=unhealthy`.
+              type: array
+              items:
+                type: string
+                maxLength: 600
+              maxItems: 200
+            type:
+              type: string
+              const: drain-node
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+          required:
+            - cluster
+            - node
+            - type
+        - description: "Each node is drained as soon as the PodDisruptionBudgets allow,
+            and replaced by a new one in its zone, without its local volumes.
+            Default: all nodes."
+          type: object
+          additionalProperties: false
+          properties:
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              description: "Page size. Default: 50."
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              description: The `nextCursor` of the previous page.
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              description: What `gate` accepts, each as a finding begins, such as
+                `shop/db=down` or `shop/db=unhealthy`.
+              type: array
+              items:
+                type: string
+                maxLength: 600
+              maxItems: 200
+            type:
+              type: string
+              const: replace-nodes
+            nodeSelector:
+              $ref: "#/components/schemas/NodeSelector"
+            node:
+              description: Names one node, instead of `nodeSelector`.
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+          required:
+            - cluster
+            - type
+        - description: A zone's nodes are unreachable, and return with their disks.
+          type: object
+          additionalProperties: false
+          properties:
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              description: "Page size. Default: 50."
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              description: The `nextCursor` of the previous page.
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              description: What `gate` accepts, each as a finding begins, such as
+                `shop/db=down` or `shop/db=unhealthy`.
+              type: array
+              items:
+                type: string
+                maxLength: 600
+              maxItems: 200
+            type:
+              type: string
+              const: zone-outage
+            zone:
+              type: string
+              minLength: 1
+              maxLength: 63
+          required:
+            - cluster
+            - type
+            - zone
+    NodeSelector:
+      description: A label selector as for kubectl -l, or a map of labels.
+      oneOf:
+        - type: string
+        - type: object
+          additionalProperties:
+            type: string
     ClusterForecastView:
       description: Response of `POST /forecast`.
       type: object
@@ -6593,6 +6865,124 @@ components:
         - drain
         - impact
       additionalProperties: false
+    ForecastQuestion:
+      description: A what-if scenario. Numbers are ordinals or replica counts of the
+        StatefulSet.
+      oneOf:
+        - description: "Several pods stop at once: they crash or are force-deleted."
+          type: object
+          properties:
+            type:
+              type: string
+              const: lose-pods
+            ordinals:
+              type: array
+              items:
+                $ref: "#/components/schemas/Count"
+              minItems: 1
+              maxItems: 100
+          required:
+            - type
+            - ordinals
+          additionalProperties: false
+        - description: "Several pods stop at once: they terminate gracefully."
+          type: object
+          properties:
+            type:
+              type: string
+              const: delete-pods
+            ordinals:
+              type: array
+              items:
+                $ref: "#/components/schemas/Count"
+              minItems: 1
+              maxItems: 100
+          required:
+            - type
+            - ordinals
+          additionalProperties: false
+        - description: A node is lost permanently.
+          type: object
+          properties:
+            type:
+              type: string
+              const: lose-node
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+          required:
+            - type
+            - node
+          additionalProperties: false
+        - description: A node is drained with kubectl drain.
+          type: object
+          properties:
+            type:
+              type: string
+              const: drain-node
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+          required:
+            - type
+            - node
+          additionalProperties: false
+        - type: object
+          properties:
+            type:
+              type: string
+              const: scale
+            replicas:
+              type: integer
+              minimum: 0
+              maximum: 100
+          required:
+            - type
+            - replicas
+          additionalProperties: false
+        - description: All pods are replaced, as kubectl rollout restart does.
+          type: object
+          properties:
+            type:
+              type: string
+              const: roll-out
+          required:
+            - type
+          additionalProperties: false
+        - description: "Each node is drained as soon as the PodDisruptionBudgets allow,
+            and replaced by a new one in its zone, without its local volumes.
+            Default: all nodes."
+          type: object
+          properties:
+            type:
+              type: string
+              const: replace-nodes
+            nodeSelector:
+              $ref: "#/components/schemas/NodeSelector"
+            node:
+              description: Names one node, instead of `nodeSelector`.
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+          required:
+            - type
+          additionalProperties: false
+        - description: A zone's nodes are unreachable, and return with their disks.
+          type: object
+          properties:
+            type:
+              type: string
+              const: zone-outage
+            zone:
+              type: string
+              minLength: 1
+              maxLength: 63
+          required:
+            - type
+            - zone
+          additionalProperties: false
     ForecastView:
       description: Response of `POST /apps/{cluster}/{namespace}/{name}/forecast`.
       type: object
@@ -6698,39 +7088,6 @@ components:
         - sentence
         - lost
         - blockers
-      additionalProperties: false
-    QuorumView:
-      description: The quorum of a Consul cluster, or of an app with a member health
-        provider.
-      type: object
-      properties:
-        leader:
-          description: Name of the leader as the servers agree on it. Absent if there is
-            none.
-          type: string
-        voters:
-          description: The number of voters in the Raft configuration. This and the next
-            two fields are absent if unknown.
-          $ref: "#/components/schemas/Count"
-        aliveVoters:
-          description: Voters that are alive and follow the leader, if there is a leader.
-          $ref: "#/components/schemas/Count"
-        needed:
-          description: Voters that must be alive for writes.
-          $ref: "#/components/schemas/Count"
-        unknownVoters:
-          description: Voters that are known neither as alive nor as dead. Absent if there
-            are none.
-          $ref: "#/components/schemas/Count"
-        canLose:
-          description: How many more server failures are tolerated before writes stop.
-            Absent if unknown.
-          $ref: "#/components/schemas/Count"
-        sentence:
-          description: For example "Can tolerate 1 more server failure."
-          type: string
-      required:
-        - sentence
       additionalProperties: false
     ForecastBlocker:
       description: Something that blocks a step of a scenario.
@@ -7007,6 +7364,81 @@ components:
         - container
         - text
       additionalProperties: false
+    LogStreamMessage:
+      description: Messages of an app's log stream. Each has the revision from which
+        to resume (`?after=`).
+      oneOf:
+        - type: object
+          properties:
+            type:
+              type: string
+              const: entries
+            revision:
+              $ref: "#/components/schemas/Count"
+            entries:
+              description: Roughly sorted by time. Lines from a container that was unreachable
+                may arrive later.
+              type: array
+              items:
+                $ref: "#/components/schemas/LogEntry"
+            leftOut:
+              description: Number of earlier entries that were skipped because the client read
+                too slowly.
+              type: integer
+              minimum: 1
+            sources:
+              description: All sources, sent when one changes.
+              type: array
+              items:
+                $ref: "#/components/schemas/LogSourceView"
+          required:
+            - type
+            - revision
+            - entries
+          additionalProperties: false
+        - description: No new lines.
+          type: object
+          properties:
+            type:
+              type: string
+              const: heartbeat
+            revision:
+              $ref: "#/components/schemas/Count"
+          required:
+            - type
+            - revision
+          additionalProperties: false
+        - description: Request the logs again.
+          type: object
+          properties:
+            type:
+              type: string
+              const: resync
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+          required:
+            - type
+            - revision
+            - reason
+          additionalProperties: false
+        - description: The StatefulSet was deleted; the stream ends.
+          type: object
+          properties:
+            type:
+              type: string
+              const: gone
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+          required:
+            - type
+            - revision
+            - reason
+          additionalProperties: false
+        - $ref: "#/components/schemas/StreamError"
     ConsulMembersView:
       description: Response of `GET /apps/{cluster}/{namespace}/{name}/consul-members`.
       type: object
@@ -7037,6 +7469,23 @@ components:
       required:
         - voters
         - pod
+      additionalProperties: false
+    DeletionChoices:
+      type: object
+      properties:
+        deleteClaims:
+          description: Also deletes the PVCs, and with them the data on their volumes.
+          type: boolean
+        deleteData:
+          description: Accepts the loss of data that no PVC keeps. Without it, the
+            deletion of an app without PVCs fails, unless the app serves
+            generated pages.
+          type: boolean
+        deleteSecrets:
+          type: boolean
+      required:
+        - deleteClaims
+        - deleteSecrets
       additionalProperties: false
     DeleteAppResult:
       type: object
@@ -7135,6 +7584,88 @@ components:
         - snapshots
         - backups
         - unknown
+      additionalProperties: false
+    WriteFailure:
+      description: The object that failed, the cause, and how to continue or clean up.
+      type: object
+      properties:
+        object:
+          $ref: "#/components/schemas/ObjectRef"
+        message:
+          type: string
+        next:
+          type: string
+      required:
+        - object
+        - message
+        - next
+      additionalProperties: false
+    LeftoverClaimsView:
+      description: Response of `GET /leftover-claims`.
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            description: The PVCs and VolumeSnapshots that outlived a StatefulSet.
+            type: object
+            properties:
+              ref:
+                description: The name is inferred from the names and labels of the PVCs.
+                $ref: "#/components/schemas/AppRef"
+              claims:
+                type: array
+                items:
+                  allOf:
+                    - $ref: "#/components/schemas/ClaimView"
+                    - type: object
+                      required:
+                        - name
+                      properties:
+                        name:
+                          type: string
+              snapshots:
+                description: The newest 100 VolumeSnapshots, newest first.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                    claim:
+                      type: string
+                    takenAt:
+                      type: string
+                    bytes:
+                      type: number
+                  required:
+                    - name
+                    - claim
+                  additionalProperties: false
+              warning:
+                description: What deleting the PVCs destroys. Show it before the command.
+                type: string
+              command:
+                description: Deletes the PVCs or, if there are none, the listed snapshots.
+                type: string
+            required:
+              - ref
+              - claims
+              - warning
+              - command
+            additionalProperties: false
+        problems:
+          description: Why the list may be incomplete.
+          type: array
+          items:
+            type: string
+        deleted:
+          description: Set if the request names the cluster, namespace and name of an app
+            whose deletion the backend has seen.
+          $ref: "#/components/schemas/DeletedAppView"
+      required:
+        - items
+        - problems
       additionalProperties: false
     ActivityView:
       description: "Response of `GET /activity`: the operations of all apps."
@@ -7439,6 +7970,429 @@ components:
         - bindingMode
         - reclaimPolicy
       additionalProperties: false
+    CreateAppRequest:
+      description: At most 1 MiB.
+      type: object
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        entityRef:
+          description: The catalog entity to link the StatefulSet to.
+          type: string
+          example: component:default/web
+        entity:
+          description: Registers the entity in the catalog from the StatefulSet. Requires
+            an `entityRef` of a component.
+          $ref: "#/components/schemas/EntityDescription"
+        expectedOwner:
+          description: The owner of the app if the catalog does not have entityRef yet.
+            Its form is `kind:namespace/name`.
+          type: string
+        ifExists:
+          description: What to do if the StatefulSet exists. The default is `update`.
+          type: string
+          enum:
+            - update
+            - refuse
+        taskId:
+          description: With `refuse`, a retry with the same ID may continue the app that
+            it created.
+          type: string
+          maxLength: 128
+        defaultedImages:
+          description: The images that the caller did not choose. If they have the
+            built-in default, an existing app keeps its own, and a new app gets
+            those of `statefulApps.create.defaultImages`.
+          type: array
+          items:
+            type: string
+            enum:
+              - app
+              - git
+        given:
+          description: The options that the caller chose, such as `servers` or
+            `leave.enabled`. The others hold defaults, in whose place an
+            existing app keeps its own values. The default is all in `options`.
+          type: array
+          items:
+            type: string
+            maxLength: 64
+          maxItems: 64
+        overwritePages:
+          description: Consent to lose the pages on the volumes of an existing or deleted
+            nginx.
+          type: boolean
+        options:
+          oneOf:
+            - $ref: "#/components/schemas/ConsulOptions"
+            - $ref: "#/components/schemas/NginxOptions"
+      required:
+        - ref
+        - options
+      additionalProperties: false
+    ConsulOptions:
+      description: The options of a Consul cluster, with all defaults applied.
+      type: object
+      properties:
+        labels:
+          description: For all objects, pods and PVCs. Selectors are unchanged.
+          type: object
+          additionalProperties:
+            type: string
+        podAnnotations:
+          type: object
+          additionalProperties:
+            type: string
+        nodeSelector:
+          type: object
+          additionalProperties:
+            type: string
+        tolerations:
+          type: array
+          items:
+            type: object
+            properties:
+              key:
+                type: string
+              operator:
+                type: string
+                enum:
+                  - Equal
+                  - Exists
+              value:
+                type: string
+              effect:
+                type: string
+                enum:
+                  - NoSchedule
+                  - PreferNoSchedule
+                  - NoExecute
+              tolerationSeconds:
+                type: integer
+            additionalProperties: true
+        priorityClassName:
+          type: string
+        datacenter:
+          description: "Default: `dc1`."
+          type: string
+        extraConfig:
+          description: Further settings of Consul, from a fixed list of keys.
+          type: object
+        kind:
+          type: string
+          const: consul
+        preset:
+          type: string
+          enum:
+            - course
+            - recommended
+        servers:
+          type: integer
+          enum:
+            - 1
+            - 3
+            - 5
+            - 7
+            - 9
+        image:
+          type: string
+          minLength: 1
+          maxLength: 512
+        persistence:
+          description: Where each replica stores its data.
+          oneOf:
+            - $ref: "#/components/schemas/NoPersistence"
+            - $ref: "#/components/schemas/EmptyDirPersistence"
+            - $ref: "#/components/schemas/ClaimPersistence"
+        antiAffinity:
+          type: object
+          properties:
+            type:
+              type: string
+              enum:
+                - required
+                - preferred
+                - "off"
+            topologyKey:
+              type: string
+              maxLength: 317
+          required:
+            - type
+            - topologyKey
+          additionalProperties: false
+        leave:
+          description: Whether a terminating pod leaves the cluster first, and its
+            termination grace period.
+          type: object
+          properties:
+            enabled:
+              type: boolean
+            gracePeriodSeconds:
+              type: integer
+              minimum: 1
+              maximum: 600
+          required:
+            - enabled
+            - gracePeriodSeconds
+          additionalProperties: false
+        gossipEncryption:
+          type: boolean
+        tls:
+          type: boolean
+        acls:
+          type: boolean
+        resources:
+          $ref: "#/components/schemas/ResourceOptions"
+        readinessProbe:
+          description: Adds a readiness probe that queries the local server and does not
+            depend on a leader.
+          type: boolean
+        podManagementPolicy:
+          type: string
+          enum:
+            - OrderedReady
+            - Parallel
+        publishNotReadyAddresses:
+          type: boolean
+        minQuorum:
+          description: Autopilot's `min_quorum`. `0` is Consul's default.
+          type: integer
+          minimum: 0
+          maximum: 9
+        backupSchedule:
+          description: "Value of the StatefulSet's annotation
+            `stateful-apps.io/backup-schedule`. Default: no annotation."
+          type: string
+          maxLength: 200
+        imagePullSecrets:
+          description: Names of Secrets in the namespace with credentials for the registry.
+          type: array
+          items:
+            type: string
+          maxItems: 16
+        gossipSecret:
+          description: "The Secret with the gossip key, after a rotation. Default: the
+            Secret in use, or `<name>-gossip`."
+          type: string
+        podSecurity:
+          description: "Default: `restricted` with the preset `recommended`; with
+            `course`, the image starts as root."
+          type: string
+          enum:
+            - restricted
+            - arbitrary-uid
+      required:
+        - kind
+        - preset
+        - servers
+        - image
+        - persistence
+        - antiAffinity
+        - leave
+        - gossipEncryption
+        - tls
+        - acls
+        - resources
+        - readinessProbe
+        - podManagementPolicy
+        - publishNotReadyAddresses
+        - minQuorum
+      additionalProperties: false
+    NoPersistence:
+      type: object
+      properties:
+        type:
+          type: string
+          const: none
+      required:
+        - type
+      additionalProperties: false
+    EmptyDirPersistence:
+      type: object
+      properties:
+        type:
+          type: string
+          const: emptyDir
+      required:
+        - type
+      additionalProperties: false
+    ClaimPersistence:
+      type: object
+      properties:
+        type:
+          type: string
+          const: claim
+        storageClass:
+          description: Defaults to the cluster's default StorageClass.
+          type: string
+          maxLength: 253
+          format: dns-subdomain
+        size:
+          description: A Kubernetes quantity.
+          type: string
+          maxLength: 64
+          example: 1Gi
+        accessMode:
+          type: string
+          enum:
+            - ReadWriteOnce
+            - ReadWriteOncePod
+            - ReadWriteMany
+      required:
+        - type
+        - size
+        - accessMode
+      additionalProperties: false
+    ResourceOptions:
+      description: Requests and limits of one container.
+      type: object
+      properties:
+        requests:
+          $ref: "#/components/schemas/ResourceAmounts"
+        limits:
+          $ref: "#/components/schemas/ResourceAmounts"
+      additionalProperties: false
+    ResourceAmounts:
+      description: Kubernetes quantities.
+      type: object
+      properties:
+        cpu:
+          type: string
+          maxLength: 64
+        memory:
+          type: string
+          maxLength: 64
+      additionalProperties: false
+    NginxOptions:
+      description: The options of an nginx web app, with all defaults applied.
+      type: object
+      properties:
+        labels:
+          description: For all objects, pods and PVCs. Selectors are unchanged.
+          type: object
+          additionalProperties:
+            type: string
+        podAnnotations:
+          type: object
+          additionalProperties:
+            type: string
+        nodeSelector:
+          type: object
+          additionalProperties:
+            type: string
+        tolerations:
+          type: array
+          items:
+            type: object
+            properties:
+              key:
+                type: string
+              operator:
+                type: string
+                enum:
+                  - Equal
+                  - Exists
+              value:
+                type: string
+              effect:
+                type: string
+                enum:
+                  - NoSchedule
+                  - PreferNoSchedule
+                  - NoExecute
+              tolerationSeconds:
+                type: integer
+            additionalProperties: true
+        priorityClassName:
+          type: string
+        kind:
+          type: string
+          const: nginx
+        replicas:
+          type: integer
+          minimum: 1
+          maximum: 50
+        image:
+          type: string
+          minLength: 1
+          maxLength: 512
+        html:
+          $ref: "#/components/schemas/HtmlOptions"
+        volume:
+          oneOf:
+            - $ref: "#/components/schemas/EmptyDirPersistence"
+            - $ref: "#/components/schemas/ClaimPersistence"
+        resources:
+          $ref: "#/components/schemas/ResourceOptions"
+        imagePullSecrets:
+          description: Names of Secrets in the namespace with credentials for the registry.
+          type: array
+          items:
+            type: string
+          maxItems: 16
+        podSecurity:
+          description: "Default: the image starts as root."
+          type: string
+          enum:
+            - restricted
+            - arbitrary-uid
+      required:
+        - kind
+        - replicas
+        - image
+        - html
+        - volume
+        - resources
+      additionalProperties: false
+    HtmlOptions:
+      description: The content that each replica of a web app serves.
+      oneOf:
+        - type: object
+          properties:
+            source:
+              type: string
+              const: generated
+          required:
+            - source
+          additionalProperties: false
+        - type: object
+          properties:
+            source:
+              type: string
+              const: inline
+            pages:
+              $ref: "#/components/schemas/InlinePages"
+          required:
+            - source
+            - pages
+          additionalProperties: false
+        - description: A repository that an init container clones. Each replica gets the
+            folder of its ordinal, or everything if there are no such folders.
+          type: object
+          properties:
+            source:
+              type: string
+              const: git
+            repository:
+              type: string
+              maxLength: 512
+            ref:
+              type: string
+              maxLength: 255
+            image:
+              type: string
+              minLength: 1
+              maxLength: 512
+          required:
+            - source
+            - repository
+            - image
+          additionalProperties: false
+    InlinePages:
+      description: 'Pages by ordinal. A key is in decimal, as in `{ "0": "<h1>..." }`.'
+      type: object
+      additionalProperties:
+        type: string
     PreflightReport:
       type: object
       properties:
@@ -7550,568 +8504,4 @@ components:
         - preflight
         - changes
         - notes
-      additionalProperties: false
-    NextStep:
-      description: What the cluster or an operator is expected to do next, and when.
-        Timestamps derive from observed events, not from the time of the
-        assessment.
-      type: object
-      properties:
-        sentence:
-          description: "One English sentence: what the app is waiting for, or what an
-            operator must do."
-          type: string
-        since:
-          description: When it started, ISO 8601 in whole seconds. Absent if unknown.
-          $ref: "#/components/schemas/Instant"
-        command:
-          description: A shell command that performs the step or shows details.
-          type: string
-        by:
-          description: When it is usually finished, ISO 8601 in whole seconds. Absent if
-            unknown, or if it waits for an operator.
-          type: string
-          format: date-time
-        requests:
-          description: The operations that perform the step, best first. Each has its own
-            plan and prechecks.
-          type: array
-          items:
-            $ref: "#/components/schemas/RepairRequest"
-      required:
-        - sentence
-      additionalProperties: false
-    AppSummary:
-      description: One row of the fleet page and of the overview card. The enclosing
-        list or message reports how current it is.
-      type: object
-      properties:
-        id:
-          description: "`cluster/namespace/name`, read by `parseAppId`."
-          type: string
-          pattern: ^.+/[^/]+/[^/]+$
-        kind:
-          $ref: "#/components/schemas/AppKindName"
-        provider:
-          description: The ID of the member health provider of an app of kind `other`,
-            such as etcd.
-          type: string
-        state:
-          $ref: "#/components/schemas/HealthState"
-        checked:
-          description: As in `AppVerdict`.
-          $ref: "#/components/schemas/Checked"
-        sentence:
-          description: The status message. Absent if the app is healthy, all replicas are
-            ready, and the message adds nothing to `canLose`.
-          type: string
-        canLose:
-          description: How many more server failures are tolerated before writes stop.
-            Absent if unknown, or if the app has no quorum.
-          $ref: "#/components/schemas/Count"
-        storage:
-          description: The durability of the least durable volume that holds data.
-          $ref: "#/components/schemas/Survival"
-        usedPercent:
-          description: The `usedPercent` of the fullest PVC. Absent if no PVC is measured.
-          $ref: "#/components/schemas/Count"
-        isFilling:
-          description: Set if the reason code is `VolumeFilling`, whose state is `healthy`.
-          type: boolean
-        identities:
-          description: "One letter for the state of each replica: h healthy, e healing, u
-            unknown, p needs-person. Ordinals count up from 0. After a gap, the
-            ordinal precedes its letter: `hh7p` means 0, 1 and 7. See
-            `decodeIdentityStates`."
-          type: string
-          pattern: ^(\d{0,10}[heup])*$
-          example: hhe
-        entityRefs:
-          description: As in `AppView`. Absent if there are none.
-          type: array
-          items:
-            type: string
-          minItems: 1
-        owners:
-          description: Entity references. Absent if there are none, and in the stream.
-          type: array
-          items:
-            type: string
-        changedAt:
-          description: When the state last changed, in whole seconds. Absent until a
-            change is observed.
-          $ref: "#/components/schemas/Instant"
-        protection:
-          description: As in `AppView`.
-          $ref: "#/components/schemas/Protection"
-        backup:
-          description: Absent unless backups are enabled for the app.
-          $ref: "#/components/schemas/BackupStatus"
-        snapshotAt:
-          description: When the app's newest usable VolumeSnapshot was taken.
-          type: string
-        hasSingleCopy:
-          description: Some data has one copy, or none that outlives its pod, and no
-            snapshot or backup from the last 30 days.
-          type: boolean
-        hasUnknownCopies:
-          description: Set if it is unknown whether the data has a second copy.
-          type: boolean
-        hasBackupTool:
-          description: Set if `stateful-apps.io/snapshots` or its default names a backup
-            tool.
-          type: boolean
-        copies:
-          description: As in `AppView`.
-          $ref: "#/components/schemas/Count"
-        since:
-          description: Since when the status has held. Absent if the app is healthy, or if
-            that is unknown.
-          type: string
-        details:
-          description: Only in a list with `details=true` or `entityRef=`.
-          type: object
-          properties:
-            reason:
-              type: string
-            replicas:
-              $ref: "#/components/schemas/Count"
-            readyReplicas:
-              $ref: "#/components/schemas/Count"
-            images:
-              type: array
-              items:
-                type: string
-            recommendations:
-              type: array
-              items:
-                type: string
-          required:
-            - reason
-            - replicas
-            - readyReplicas
-            - images
-            - recommendations
-          additionalProperties: false
-      required:
-        - id
-        - kind
-        - state
-        - storage
-        - identities
-      additionalProperties: false
-    Survival:
-      description: Which failures the data on a volume survives.
-      type: string
-      enum:
-        - survives-pod
-        - dies-with-node
-        - dies-with-pod
-        - dies-with-container
-        - not-data
-        - unknown
-    Protection:
-      description: Whether an app's data can be brought back. Only evidence gives
-        `protected`.
-      type: object
-      properties:
-        state:
-          $ref: "#/components/schemas/ProtectionState"
-        reason:
-          description: The evidence, or what is missing and its fix, in English sentences.
-          type: string
-        newestAt:
-          description: When the newest backup or ready snapshot was taken, even a manual
-            one.
-          $ref: "#/components/schemas/Instant"
-      required:
-        - state
-        - reason
-      additionalProperties: false
-    DeletedAppView:
-      description: An app whose StatefulSet was deleted after the backend had seen it.
-      type: object
-      properties:
-        claims:
-          description: The names of its PVCs.
-          type: array
-          items:
-            type: string
-        volumes:
-          description: The PersistentVolumes that are retained without their PVC.
-          type: array
-          items:
-            type: string
-        secrets:
-          description: The Secrets that this plugin created for it.
-          type: array
-          items:
-            type: string
-        pods:
-          description: Its pods that still run.
-          type: array
-          items:
-            type: string
-        snapshots:
-          description: The VolumeSnapshots of its PVCs.
-          type: array
-          items:
-            type: string
-        backups:
-          description: The backups of every app of its name, newest first.
-          type: array
-          items:
-            type: object
-            properties:
-              id:
-                type: string
-              createdAt:
-                $ref: "#/components/schemas/Instant"
-            required:
-              - id
-              - createdAt
-            additionalProperties: false
-        unknown:
-          description: The lists that may be incomplete, because their source could not be
-            read.
-          type: array
-          items:
-            type: string
-            enum:
-              - claims
-              - volumes
-              - secrets
-              - pods
-              - snapshots
-              - backups
-        ref:
-          $ref: "#/components/schemas/AppRef"
-        deletedAt:
-          description: When the backend first found it missing, ISO 8601.
-          $ref: "#/components/schemas/Instant"
-      required:
-        - backups
-        - claims
-        - deletedAt
-        - pods
-        - ref
-        - secrets
-        - snapshots
-        - unknown
-        - volumes
-      additionalProperties: false
-    SingleCopy:
-      description: >-
-        How the only copy of a volume without node affinity relates to its pod.
-
-
-        - `lost-on-move`: a pod on another node gets an empty volume.
-
-        - `holds-pod`: the copy is on the pod's node, and the pod runs nowhere
-        else.
-
-        - `unknown-node`: the pod can move, and the copy may be on any node.
-      type: string
-      enum:
-        - lost-on-move
-        - holds-pod
-        - unknown-node
-    WaitView:
-      description: What a pod that does not run is waiting for, as an event has
-        announced it.
-      type: object
-      properties:
-        for:
-          description: A new node, a new volume, a volume's move between nodes, or the
-            copy of its data.
-          type: string
-          enum:
-            - node
-            - provisioner
-            - attachment
-            - restore
-        since:
-          description: When it was first announced, in whole seconds.
-          $ref: "#/components/schemas/Instant"
-        until:
-          description: Its limit, in whole seconds.
-          type: string
-          format: date-time
-      required:
-        - for
-        - since
-        - until
-      additionalProperties: false
-    PlaceView:
-      type: object
-      properties:
-        node:
-          type: string
-        zone:
-          type: string
-        nodeReady:
-          description: The node's Ready condition. Absent without permission to list nodes.
-          type: string
-          enum:
-            - "True"
-            - "False"
-            - Unknown
-      required:
-        - node
-      additionalProperties: false
-    PageView:
-      type: object
-      properties:
-        path:
-          description: "The requested path. Default: `/`."
-          type: string
-        status:
-          type: integer
-        title:
-          type: string
-        sha256:
-          type: string
-          pattern: ^[0-9a-f]{64}$
-        bytes:
-          $ref: "#/components/schemas/Count"
-        sibling:
-          description: How the page compares with those of the other replicas. Absent if
-            there is nothing to compare.
-          type: string
-          enum:
-            - same
-            - different
-        sameAs:
-          description: Ordinals that serve the same content.
-          type: array
-          items:
-            $ref: "#/components/schemas/Count"
-        error:
-          type: string
-        probedAt:
-          $ref: "#/components/schemas/Instant"
-      additionalProperties: false
-    MemberHealthView:
-      description: The health of a replica's member, in an app that has a provider.
-      type: object
-      properties:
-        id:
-          description: "The member's ID, as `members` lists it: letters, digits and
-            `._:[]-`."
-          type: string
-        role:
-          description: "`electing` is a member that has no role until it finds a leader,
-            and implies `hasLeader: false`. `unknown` counts as no response."
-          type: string
-          enum:
-            - leader
-            - follower
-            - learner
-            - electing
-            - unknown
-        hasLeader:
-          description: Whether the member knows a leader. It is healthy only if this is
-            `true`.
-          type: boolean
-        serving:
-          description: Whether its own health check passes. It is healthy only if this is
-            `true`.
-          type: boolean
-        stopBlocker:
-          description: Why this member must not be stopped now, in full sentences. It does
-            not affect the status.
-          type: string
-        applied:
-          description: The index of the last log entry that it has applied.
-          $ref: "#/components/schemas/Count"
-        lag:
-          description: Log entries that it is behind the leader, approximately.
-          $ref: "#/components/schemas/Count"
-        isBehind:
-          description: Set if `lag` exceeds the provider's limit.
-          type: boolean
-        problems:
-          description: Absent if there are none.
-          type: array
-          items:
-            $ref: "#/components/schemas/MemberProblem"
-        error:
-          description: Why some of its fields are unknown.
-          type: string
-        probedAt:
-          description: When it was last queried, in whole seconds.
-          $ref: "#/components/schemas/Instant"
-      additionalProperties: false
-      required:
-        - role
-    MemberProblem:
-      description: Something that a member reports about itself or its cluster.
-      type: object
-      properties:
-        severity:
-          description: '`critical` makes the status "Action required". A `warning` is only
-            shown.'
-          type: string
-          enum:
-            - warning
-            - critical
-        message:
-          description: What is wrong and what it causes, in full sentences.
-          type: string
-        fix:
-          description: What the operator must do, in full sentences.
-          type: string
-        effect:
-          description: >-
-            For a problem with a part of the data. It refuses no operation,
-            whatever its severity.
-
-
-            - `writes-fail`: that part takes no writes. The app is not healthy,
-            and a   `warning` requires action after a minute.
-
-            - `catching-up`: the member's copy is behind. The app is not
-            healthy, and a   restart waits.
-
-            - `unchecked`: its health is unknown, so the app reads "Pods ready".
-            With the   role `unknown`, the provider does not apply to this
-            member at all.
-          type: string
-          enum:
-            - writes-fail
-            - catching-up
-            - unchecked
-      required:
-        - severity
-        - message
-      additionalProperties: false
-    SnapshotsView:
-      type: object
-      properties:
-        items:
-          description: Newest first. Of the snapshots without a set, only the newest 100.
-          type: array
-          items:
-            $ref: "#/components/schemas/SnapshotView"
-        omitted:
-          description: How many older ones are not listed. None of them belongs to a set.
-          $ref: "#/components/schemas/Count"
-        unavailable:
-          description: What is missing for snapshots of this app.
-          type: string
-        newestAt:
-          description: When the newest ready snapshot of this app was taken.
-          type: string
-        notRestored:
-          description: "Set for apps that are not restored from snapshots: why, and what
-            to use instead."
-          type: string
-        copy:
-          description: The pod that `copy-snapshot` created, until its PVCs are gone.
-          $ref: "#/components/schemas/SnapshotCopyView"
-      required:
-        - items
-      additionalProperties: false
-    SnapshotView:
-      description: One VolumeSnapshot. It is crash-consistent, and not a verified backup.
-      type: object
-      properties:
-        name:
-          type: string
-        claim:
-          type: string
-        ordinal:
-          $ref: "#/components/schemas/Count"
-        state:
-          type: string
-          enum:
-            - ready
-            - pending
-            - deleting
-        takenAt:
-          type: string
-        bytes:
-          type: number
-        error:
-          type: string
-        set:
-          description: Absent if another tool took it.
-          type: string
-        scheduledSet:
-          description: The name of its set, if snapscheduler took it.
-          type: string
-        deletionPolicy:
-          type: string
-        isForeign:
-          description: Set if it is from an earlier app of the same name, and not known to
-            have the same owner.
-          type: boolean
-      required:
-        - name
-        - claim
-        - ordinal
-        - state
-      additionalProperties: false
-    SnapshotCopyView:
-      description: A pod that mounts one replica's data from a snapshot, beside the
-        running app.
-      type: object
-      properties:
-        pod:
-          type: string
-        snapshot:
-          description: The set or VolumeSnapshot that it has the data of.
-          type: string
-        ordinal:
-          $ref: "#/components/schemas/Count"
-        state:
-          description: That of its PVCs. The pod starts once they are `provisioned` and
-            its image is pulled.
-          type: string
-          enum:
-            - provisioning
-            - provisioned
-            - deleting
-        expiresAt:
-          description: When the backend deletes it, if repairs are enabled in its namespace.
-          $ref: "#/components/schemas/Instant"
-        command:
-          description: Opens a shell in it.
-          type: string
-      required:
-        - pod
-        - snapshot
-        - ordinal
-        - state
-        - expiresAt
-        - command
-      additionalProperties: false
-    DetectedSetting:
-      description: One setting of an app, and where it was read.
-      type: object
-      properties:
-        name:
-          description: The app's own name for the setting, for example `data-dir`.
-          type: string
-        value:
-          description: The value as text. Keys and tokens are shown only as `set`.
-          type: string
-        source:
-          description: Where it was read. `config` is inline configuration in the pod
-            template, `ports` is the container's ports, and `server` is what the
-            running servers report.
-          type: string
-          enum:
-            - args
-            - config
-            - env
-            - ports
-            - image
-            - default
-            - server
-            - annotation
-      required:
-        - name
-        - value
-        - source
       additionalProperties: false

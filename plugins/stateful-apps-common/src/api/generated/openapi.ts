@@ -384,27 +384,12 @@ export interface components {
         };
         Instant: string;
         Count: number;
-        AppKindName: "consul" | "web" | "other";
-        HealthState: "healthy" | "healing" | "unknown" | "needs-person";
-        Checked: "pods" | "members";
-        AppRef: {
-            cluster: string;
-            namespace: string;
-            name: string;
-        };
-        Verdict: {
-            state: components["schemas"]["HealthState"];
-            checked?: components["schemas"]["Checked"];
-            reason: string;
-            sentence: string;
-            since?: components["schemas"]["Instant"];
-            next?: components["schemas"]["NextStep"];
-            escalatedFrom?: {
-                state: components["schemas"]["HealthState"];
-                reason: string;
-            };
-            evidence: components["schemas"]["Evidence"][];
-        };
+        Bytes: string;
+        RepairAction: Record<string, unknown>;
+        RaftMark: Record<string, unknown>;
+        PlannedBackup: Record<string, unknown>;
+        ProtectionState: "failing" | "unprotected" | "unknown" | "protected" | "no-data";
+        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AppListView: {
             items: components["schemas"]["AppSummary"][];
             total: components["schemas"]["Count"];
@@ -424,6 +409,386 @@ export interface components {
             problems?: string[];
             deleted?: components["schemas"]["DeletedAppView"][];
         };
+        AppSummary: {
+            id: string;
+            kind: components["schemas"]["AppKindName"];
+            provider?: string;
+            state: components["schemas"]["HealthState"];
+            checked?: components["schemas"]["Checked"];
+            sentence?: string;
+            canLose?: components["schemas"]["Count"];
+            storage: components["schemas"]["Survival"];
+            usedPercent?: components["schemas"]["Count"];
+            isFilling?: boolean;
+            identities: string;
+            entityRefs?: string[];
+            owners?: string[];
+            changedAt?: components["schemas"]["Instant"];
+            protection?: components["schemas"]["Protection"];
+            backup?: components["schemas"]["BackupStatus"];
+            snapshotAt?: string;
+            hasSingleCopy?: boolean;
+            hasUnknownCopies?: boolean;
+            hasBackupTool?: boolean;
+            copies?: components["schemas"]["Count"];
+            since?: string;
+            details?: {
+                reason: string;
+                replicas: components["schemas"]["Count"];
+                readyReplicas: components["schemas"]["Count"];
+                images: string[];
+                recommendations: string[];
+            };
+        };
+        AppKindName: "consul" | "web" | "other";
+        HealthState: "healthy" | "healing" | "unknown" | "needs-person";
+        Checked: "pods" | "members";
+        Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
+        Protection: {
+            state: components["schemas"]["ProtectionState"];
+            reason: string;
+            newestAt?: components["schemas"]["Instant"];
+        };
+        BackupStatus: {
+            state: "ok" | "failed" | "overdue" | "none";
+            lastAt?: components["schemas"]["Instant"];
+            graceEndsAt?: components["schemas"]["Instant"];
+            missingData?: {
+                reason: "KeysDropped" | "Recreated";
+                since: components["schemas"]["Instant"];
+                message: string;
+                backupId?: string;
+            };
+        };
+        ClusterStatusView: {
+            name: string;
+            title?: string;
+            state: "live" | "partial" | "stale" | "failed" | "loading";
+            message?: string;
+            notLive: components["schemas"]["ResourceFreshness"][];
+            configProblems?: string[];
+            isLimited?: boolean;
+        };
+        ResourceFreshness: {
+            resource: string;
+            state: components["schemas"]["FreshnessState"];
+            since: components["schemas"]["Instant"];
+            message?: string;
+            missingVerb?: "list" | "watch";
+            isClusterWide?: boolean;
+        };
+        FreshnessState: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
+        DeletedAppView: {
+            claims: string[];
+            volumes: string[];
+            secrets: string[];
+            pods: string[];
+            snapshots: string[];
+            backups: {
+                id: string;
+                createdAt: components["schemas"]["Instant"];
+            }[];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
+            ref: components["schemas"]["AppRef"];
+            deletedAt: components["schemas"]["Instant"];
+        };
+        AppRef: {
+            cluster: string;
+            namespace: string;
+            name: string;
+        };
+        DescribedEntitiesView: {
+            items: components["schemas"]["DescribedEntity"][];
+            complete: boolean;
+            incompleteClusters?: string[];
+            clusters: components["schemas"]["ClusterStatusView"][];
+        };
+        DescribedEntity: {
+            ref: components["schemas"]["AppRef"];
+            entityRef: string;
+            description: components["schemas"]["EntityDescription"];
+            createdAt?: components["schemas"]["Instant"];
+        };
+        EntityDescription: {
+            owner: string;
+            title?: string;
+            description?: string;
+            system?: string;
+            lifecycle?: string;
+            tags?: string[];
+        };
+        FleetStreamMessage: {
+            type: "changes";
+            revision: components["schemas"]["Count"];
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+            changed: components["schemas"]["AppSummary"][];
+            removed: components["schemas"]["AppRef"][];
+            clusters?: components["schemas"]["ClusterStatusView"][];
+            problems?: string[];
+        } | components["schemas"]["Heartbeat"] | {
+            type: "resync";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | components["schemas"]["StreamError"];
+        Heartbeat: {
+            type: "heartbeat";
+            revision: components["schemas"]["Count"];
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+        };
+        StreamError: {
+            type: "error";
+            revision: components["schemas"]["Count"];
+            message: string;
+        };
+        AppView: {
+            ref: components["schemas"]["AppRef"];
+            kind: components["schemas"]["AppKindName"];
+            provider?: string;
+            revision: number;
+            asOf: components["schemas"]["Instant"];
+            sentAt: components["schemas"]["Instant"];
+            verdict: components["schemas"]["Verdict"];
+            operation?: {
+                id: string;
+                repair: string;
+                state: "running" | "unfinished";
+                step: number;
+                steps: number;
+            };
+            set: components["schemas"]["SetView"];
+            siblings?: {
+                name: string;
+                readyPods: number;
+                isReadable?: boolean;
+            }[];
+            description?: {
+                members: components["schemas"]["Count"];
+                votes?: {
+                    value: boolean;
+                    source: "app" | "annotation" | "config" | "image" | "template";
+                } & {
+                    [key: string]: unknown;
+                };
+                data?: {
+                    value: "all" | "part" | "own" | "none";
+                    source: "app" | "annotation" | "config" | "image" | "template";
+                } & {
+                    [key: string]: unknown;
+                };
+                volumes?: {
+                    value: string[];
+                    source: "app" | "annotation" | "config" | "image" | "template";
+                } & {
+                    [key: string]: unknown;
+                };
+            };
+            quorum?: components["schemas"]["QuorumView"];
+            certificateExpiresAt?: components["schemas"]["Instant"];
+            identities: components["schemas"]["IdentityView"][];
+            otherMembers?: components["schemas"]["MemberView"][];
+            leftoverClaims?: components["schemas"]["ClaimView"][];
+            settings?: components["schemas"]["DetectedSetting"][];
+            notLive?: components["schemas"]["ResourceFreshness"][];
+            probingOff?: string;
+            usageUnknown?: string;
+            entityRefs?: string[];
+            pointedAt?: string[];
+            timeline?: components["schemas"]["Count"];
+            advice?: {
+                high: components["schemas"]["Count"];
+                medium: components["schemas"]["Count"];
+                low: components["schemas"]["Count"];
+            };
+            adviceReasons?: components["schemas"]["AdviceReason"][];
+            copies?: number;
+            keptStorage?: components["schemas"]["Survival"];
+            hasOneRevision?: boolean;
+            protection?: components["schemas"]["Protection"];
+            backup?: components["schemas"]["BackupStatus"];
+            snapshots?: components["schemas"]["SnapshotsView"];
+            hasSingleCopy?: boolean;
+            hasUnknownCopies?: boolean;
+            hasBackupTool?: boolean;
+        };
+        Verdict: {
+            state: components["schemas"]["HealthState"];
+            reason: string;
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            next?: components["schemas"]["NextStep"];
+            evidence: components["schemas"]["Evidence"][];
+            escalatedFrom?: {
+                state: components["schemas"]["HealthState"];
+                reason: string;
+            };
+            checked?: components["schemas"]["Checked"];
+        };
+        NextStep: {
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            command?: string;
+            by?: string;
+            requests?: components["schemas"]["RepairRequest"][];
+        };
+        RepairRequest: {
+            repair: "quorum";
+        } | {
+            repair: "remove-peer";
+            nodeId: string;
+        } | {
+            repair: "force-leave";
+            member: string;
+        } | {
+            repair: "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim";
+            ordinal: components["schemas"]["Count"];
+        } | {
+            repair: "free-rollout" | "restart" | "roll-back";
+        } | {
+            repair: "scale";
+            replicas: number;
+        } | {
+            repair: "expand-volumes";
+            size: string;
+            template?: string;
+        } | {
+            repair: "add-storage";
+            size: string;
+            storageClass?: string;
+        } | {
+            repair: "rescue-claim" | "delete-claim";
+            claim: string;
+        } | {
+            repair: "snapshot-volumes";
+            ordinal?: components["schemas"]["Count"];
+            name?: string;
+        } | {
+            repair: "delete-snapshot";
+            snapshot: string;
+        } | {
+            repair: "restore-volumes";
+            snapshot: string;
+            ordinal?: components["schemas"]["Count"];
+        } | {
+            repair: "set-schedule";
+            schedule: string;
+        } | {
+            repair: "copy-snapshot";
+            snapshot: string;
+            ordinal?: components["schemas"]["Count"];
+        } | {
+            repair: "delete-copy";
+        } | {
+            repair: "update";
+            settings: components["schemas"]["SettingsPatch"];
+        } | {
+            repair: "upgrade";
+            image: string;
+        } | {
+            repair: "renew-certificate";
+        } | {
+            repair: "form-cluster" | "finish";
+        } | {
+            repair: "restore";
+            backup: string;
+            keys?: string[];
+            prefix?: string;
+            safetyBackup?: "skip";
+        };
+        SettingsPatch: {
+            [key: string]: unknown;
+        };
+        Evidence: {
+            object: string;
+            field: string;
+            value: string;
+            at?: components["schemas"]["Instant"];
+        };
+        SetView: {
+            replicas: components["schemas"]["Count"];
+            readyReplicas: components["schemas"]["Count"];
+            startOrdinal: components["schemas"]["Count"];
+            podManagementPolicy?: "Parallel";
+            updateStrategy?: "OnDelete";
+            unknownStrategy?: string;
+            source?: {
+                tool: "Argo CD" | "Flux" | "Helm" | "Operator";
+                name: string;
+                isInferred?: boolean;
+            };
+            partition?: components["schemas"]["Count"];
+            claimRetention?: {
+                whenDeleted: "Retain" | "Delete";
+                whenScaled: "Retain" | "Delete";
+            };
+            currentRevision?: string;
+            updateRevision?: string;
+            rollout?: string;
+            service: string;
+            isCreated?: boolean;
+            address?: {
+                service: string;
+                scheme: "http" | "https";
+                port: number;
+                isHeadless?: boolean;
+            };
+            serviceHeadless: "yes" | "no" | "missing" | "unknown";
+            budgets?: {
+                name: string;
+                disruptionsAllowed: components["schemas"]["Count"];
+            }[];
+            apart?: {
+                verdict: "kept" | "by-chance" | "shared";
+                sentence: string;
+            };
+        };
+        QuorumView: {
+            leader?: string;
+            voters?: components["schemas"]["Count"];
+            aliveVoters?: components["schemas"]["Count"];
+            needed?: components["schemas"]["Count"];
+            unknownVoters?: components["schemas"]["Count"];
+            canLose?: components["schemas"]["Count"];
+            sentence: string;
+        };
+        IdentityView: {
+            ordinal: components["schemas"]["Count"];
+            name: string;
+            state: components["schemas"]["HealthState"];
+            reason: string;
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            next?: components["schemas"]["NextStep"];
+            wait?: components["schemas"]["WaitView"];
+            probeOutput?: string;
+            role?: "condemned";
+            pod?: components["schemas"]["PodView"];
+            place?: components["schemas"]["PlaceView"];
+            dns?: components["schemas"]["DnsView"];
+            waitsFor?: string;
+            turn?: {
+                at: number;
+                of: number;
+            };
+            volumes: components["schemas"]["VolumeView"][];
+            data?: "present" | "only-copy" | "empty" | "started-empty";
+            member?: components["schemas"]["MemberView"];
+            page?: components["schemas"]["PageView"];
+            health?: components["schemas"]["MemberHealthView"];
+            appRole?: {
+                name: string;
+                isPrimary?: boolean;
+                timeline?: number;
+                lagBytes?: number;
+            };
+            replaced?: components["schemas"]["ReplacementView"];
+        };
+        WaitView: {
+            for: "node" | "provisioner" | "attachment" | "restore";
+            since: components["schemas"]["Instant"];
+            until: string;
+        };
         PodView: {
             uid: string;
             phase: string;
@@ -438,31 +803,14 @@ export interface components {
             revision?: "current" | "update" | "other";
             containers: string[];
         };
+        PlaceView: {
+            node: string;
+            zone?: string;
+            nodeReady?: "True" | "False" | "Unknown";
+        };
         DnsView: {
             resolvable: "no" | "unknown";
             why?: string;
-        };
-        ClaimView: {
-            name?: string;
-            uid?: string;
-            phase: "Pending" | "Bound" | "Lost" | "Unknown" | "Missing";
-            replacedIn?: string;
-            why?: string;
-            comesWithPod?: boolean;
-            requestedBytes?: components["schemas"]["Count"];
-            actualBytes?: components["schemas"]["Count"];
-            resize?: {
-                state: "in-progress" | "needs-restart" | "failed";
-                sentence: string;
-            };
-            templateBytes?: components["schemas"]["Count"];
-            storageClass?: string;
-            accessModes?: string[];
-            reclaimPolicy?: string;
-            volume?: string;
-            pinnedTo?: string[];
-            deletionAt?: components["schemas"]["Instant"];
-            createdAt?: components["schemas"]["Instant"];
         };
         VolumeView: {
             name: string;
@@ -485,6 +833,32 @@ export interface components {
             content?: "scratch" | "maybe-data";
             isGuess?: boolean;
         };
+        SingleCopy: "lost-on-move" | "holds-pod" | "unknown-node";
+        ClaimView: {
+            name?: string;
+            uid?: string;
+            phase: "Pending" | "Bound" | "Lost" | "Unknown" | "Missing";
+            why?: string;
+            comesWithPod?: boolean;
+            requestedBytes?: components["schemas"]["Count"];
+            actualBytes?: components["schemas"]["Count"];
+            resize?: {
+                state: "in-progress" | "needs-restart" | "failed";
+                isDeferred?: boolean;
+                sentence: string;
+            } & {
+                [key: string]: unknown;
+            };
+            templateBytes?: components["schemas"]["Count"];
+            storageClass?: string;
+            accessModes?: string[];
+            reclaimPolicy?: string;
+            volume?: string;
+            pinnedTo?: string[];
+            deletionAt?: components["schemas"]["Instant"];
+            createdAt?: components["schemas"]["Instant"];
+            replacedIn?: string;
+        };
         MemberView: {
             name?: string;
             address?: string;
@@ -501,306 +875,79 @@ export interface components {
             error?: string;
             probedAt?: components["schemas"]["Instant"];
         };
+        PageView: {
+            path?: string;
+            status?: number;
+            title?: string;
+            sha256?: string;
+            bytes?: components["schemas"]["Count"];
+            sibling?: "same" | "different";
+            sameAs?: components["schemas"]["Count"][];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
+        MemberHealthView: {
+            id?: string;
+            role: "leader" | "follower" | "learner" | "electing" | "unknown";
+            hasLeader?: boolean;
+            serving?: boolean;
+            stopBlocker?: string;
+            applied?: components["schemas"]["Count"];
+            lag?: components["schemas"]["Count"];
+            isBehind?: boolean;
+            problems?: components["schemas"]["MemberProblem"][];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
+        MemberProblem: {
+            severity: "warning" | "critical";
+            message: string;
+            fix?: string;
+            effect?: "writes-fail" | "catching-up" | "unchecked";
+        };
         ReplacementView: {
             at: components["schemas"]["Instant"];
             fromUid: string;
             toUid?: string;
             claim: "same" | "new" | "none" | "unknown";
             nodeId: "same" | "new" | "unknown";
-        };
-        IdentityView: {
-            ordinal: components["schemas"]["Count"];
-            name: string;
-            state: components["schemas"]["HealthState"];
-            reason: string;
-            sentence: string;
-            since?: components["schemas"]["Instant"];
-            next?: components["schemas"]["NextStep"];
-            wait?: components["schemas"]["WaitView"];
-            role?: "condemned";
-            pod?: components["schemas"]["PodView"];
-            place?: components["schemas"]["PlaceView"];
-            dns?: components["schemas"]["DnsView"];
-            data?: "present" | "only-copy" | "empty" | "started-empty";
-            appRole?: {
-                name: string;
-                isPrimary?: boolean;
-                timeline?: number;
-                lagBytes?: number;
-            };
-            probeOutput?: string;
-            waitsFor?: string;
-            turn?: {
-                at: number;
-                of: number;
-            };
-            volumes: components["schemas"]["VolumeView"][];
-            member?: components["schemas"]["MemberView"];
-            page?: components["schemas"]["PageView"];
-            health?: components["schemas"]["MemberHealthView"];
-            replaced?: components["schemas"]["ReplacementView"];
-        };
-        SetView: {
-            replicas: components["schemas"]["Count"];
-            readyReplicas: components["schemas"]["Count"];
-            startOrdinal: components["schemas"]["Count"];
-            isCreated?: boolean;
-            address?: {
-                service: string;
-                scheme: "http" | "https";
-                port: number;
-                isHeadless?: boolean;
-            };
-            podManagementPolicy?: "Parallel";
-            updateStrategy?: "OnDelete";
-            partition?: components["schemas"]["Count"];
-            claimRetention?: {
-                whenDeleted: "Retain" | "Delete";
-                whenScaled: "Retain" | "Delete";
-            };
-            currentRevision?: string;
-            updateRevision?: string;
-            rollout?: string;
-            service: string;
-            unknownStrategy?: string;
-            source?: {
-                tool: "Argo CD" | "Flux" | "Helm" | "Operator";
-                name: string;
-                isInferred?: boolean;
-            };
-            serviceHeadless: "yes" | "no" | "missing" | "unknown";
-            budgets?: {
-                name: string;
-                disruptionsAllowed: components["schemas"]["Count"];
-            }[];
-            apart?: {
-                verdict: "kept" | "by-chance" | "shared";
-                sentence: string;
-            };
-        };
-        AppView: {
-            ref: components["schemas"]["AppRef"];
-            kind: components["schemas"]["AppKindName"];
-            provider?: string;
-            revision: number;
-            asOf: components["schemas"]["Instant"];
-            sentAt: components["schemas"]["Instant"];
-            verdict: components["schemas"]["Verdict"];
-            set: components["schemas"]["SetView"];
-            quorum?: components["schemas"]["QuorumView"];
-            operation?: {
-                id: string;
-                repair: string;
-                state: "running" | "unfinished";
-                step: number;
-                steps: number;
-            };
-            siblings?: {
-                name: string;
-                readyPods: number;
-                isReadable?: boolean;
-            }[];
-            certificateExpiresAt?: components["schemas"]["Instant"];
-            identities: components["schemas"]["IdentityView"][];
-            otherMembers?: components["schemas"]["MemberView"][];
-            protection?: components["schemas"]["Protection"];
-            hasSingleCopy?: boolean;
-            hasUnknownCopies?: boolean;
-            hasBackupTool?: boolean;
-            snapshots?: components["schemas"]["SnapshotsView"];
-            description?: {
-                members: components["schemas"]["Count"];
-                votes?: {
-                    value: boolean;
-                    source: "app" | "annotation" | "config" | "image" | "template";
-                };
-                data?: {
-                    value: "all" | "part" | "own" | "none";
-                    source: "app" | "annotation" | "config" | "image" | "template";
-                };
-                volumes?: {
-                    value: string[];
-                    source: "app" | "annotation" | "config" | "image" | "template";
-                };
-            };
-            leftoverClaims?: components["schemas"]["ClaimView"][];
-            settings?: components["schemas"]["DetectedSetting"][];
-            notLive?: components["schemas"]["ResourceFreshness"][];
-            probingOff?: string;
-            usageUnknown?: string;
-            entityRefs?: string[];
-            pointedAt?: string[];
-            timeline?: number;
-            backup?: components["schemas"]["BackupStatus"];
-            adviceReasons?: components["schemas"]["AdviceReason"][];
-            copies?: number;
-            keptStorage?: components["schemas"]["Survival"];
-            hasOneRevision?: boolean;
-            advice?: {
-                high: components["schemas"]["Count"];
-                medium: components["schemas"]["Count"];
-                low: components["schemas"]["Count"];
-            };
-        };
-        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
-        ForecastQuestion: {
-            type: "lose-pods" | "delete-pods";
-            ordinals: components["schemas"]["Count"][];
-        } | {
-            type: "lose-node" | "drain-node";
-            node: string;
-        } | {
-            type: "scale";
-            replicas: number;
-        } | {
-            type: "roll-out";
-        } | {
-            type: "replace-nodes";
-            node?: string;
-            nodeSelector?: components["schemas"]["NodeSelector"];
-        } | {
-            type: "zone-outage";
-            zone: string;
-        };
-        NodeSelector: string | {
-            [key: string]: string;
-        };
-        ClusterForecastRequest: {
-            type: "lose-node" | "drain-node";
-            node: string;
-            cluster: string;
-            limit?: number;
-            cursor?: string;
-            accept?: string[];
-        } | {
-            type: "replace-nodes";
-            node?: string;
-            nodeSelector?: components["schemas"]["NodeSelector"];
-            cluster: string;
-            limit?: number;
-            cursor?: string;
-            accept?: string[];
-        } | {
-            type: "zone-outage";
-            zone: string;
-            cluster: string;
-            limit?: number;
-            cursor?: string;
-            accept?: string[];
-        };
-        LeftoverClaimsView: {
-            items: {
-                ref: components["schemas"]["AppRef"];
-                claims: (components["schemas"]["ClaimView"] & {
-                    name: string;
-                })[];
-                snapshots?: {
-                    name: string;
-                    claim: string;
-                    takenAt?: string;
-                    bytes?: number;
-                }[];
-                warning: string;
-                command: string;
-            }[];
-            problems: string[];
-        };
-        SettingsPatch: {
+        } & {
             [key: string]: unknown;
         };
-        RepairRequest: {
-            repair: "quorum" | "free-rollout" | "restart" | "roll-back" | "form-cluster" | "finish";
-        } | {
-            repair: "update";
-            settings: components["schemas"]["SettingsPatch"];
-        } | {
-            repair: "upgrade";
-            image: string;
-        } | {
-            repair: "renew-certificate";
-        } | {
-            repair: "remove-peer";
-            nodeId: string;
-        } | {
-            repair: "force-leave";
-            member: string;
-        } | {
-            repair: "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim";
-            ordinal: components["schemas"]["Count"];
-        } | {
-            repair: "scale";
-            replicas: number;
-        } | {
-            repair: "expand-volumes";
-            size: string;
-            template?: string;
-        } | {
-            repair: "add-storage";
-            size: string;
-            storageClass?: string;
-        } | {
-            repair: "rescue-claim" | "delete-claim";
-            claim: string;
-        } | {
-            repair: "set-schedule";
-            schedule: string;
-        } | {
-            repair: "snapshot-volumes";
-            ordinal?: components["schemas"]["Count"];
-            name?: string;
-        } | {
-            repair: "delete-snapshot";
-            snapshot: string;
-        } | {
-            repair: "copy-snapshot";
-            snapshot: string;
-            ordinal?: components["schemas"]["Count"];
-        } | {
-            repair: "delete-copy";
-        } | {
-            repair: "restore-volumes";
-            snapshot: string;
-            ordinal?: components["schemas"]["Count"];
-        } | {
-            repair: "restore";
-            backup: string;
-            keys?: string[];
-            prefix?: string;
-            safetyBackup?: "skip";
-        };
-        RepairApproval: {
-            id?: string;
-            request: components["schemas"]["RepairRequest"];
-            planId: string;
-            expiresAt: string;
+        DetectedSetting: {
             name: string;
-            acceptsLoss?: boolean;
-            acceptsStaleSurvivor?: boolean;
-            acceptsRisks?: string[];
-            acceptsForeignBackup?: boolean;
-            reason: string;
+            value: string;
+            source: "args" | "config" | "env" | "ports" | "image" | "default" | "server" | "annotation";
         };
-        ChangeTotals: {
-            added: components["schemas"]["Count"];
-            changed: components["schemas"]["Count"];
-            removed: components["schemas"]["Count"];
+        SnapshotsView: {
+            items: components["schemas"]["SnapshotView"][];
+            omitted?: components["schemas"]["Count"];
+            unavailable?: string;
+            newestAt?: string;
+            notRestored?: string;
+            copy?: components["schemas"]["SnapshotCopyView"];
         };
-        Bytes: string;
-        HistoryView: {
-            items: (components["schemas"]["ReplacementView"] & {
-                ordinal: components["schemas"]["Count"];
-            })[];
+        SnapshotView: {
+            name: string;
+            claim: string;
+            ordinal: components["schemas"]["Count"];
+            state: "ready" | "pending" | "deleting";
+            takenAt?: string;
+            bytes?: number;
+            error?: string;
+            set?: string;
+            scheduledSet?: string;
+            deletionPolicy?: string;
+            isForeign?: boolean;
         };
-        Heartbeat: {
-            type: "heartbeat";
-            revision: components["schemas"]["Count"];
-            asOf: components["schemas"]["Instant"];
-            sentAt: components["schemas"]["Instant"];
-        };
-        StreamError: {
-            type: "error";
-            revision: components["schemas"]["Count"];
-            message: string;
+        SnapshotCopyView: {
+            pod: string;
+            snapshot: string;
+            ordinal: components["schemas"]["Count"];
+            state: "provisioning" | "provisioned" | "deleting";
+            problem?: string;
+            expiresAt: components["schemas"]["Instant"];
+            command: string;
         };
         AppStreamMessage: {
             type: "view";
@@ -811,211 +958,18 @@ export interface components {
             revision: components["schemas"]["Count"];
             reason: string;
         } | components["schemas"]["StreamError"];
-        LogStreamMessage: {
-            type: "entries";
-            revision: components["schemas"]["Count"];
-            entries: components["schemas"]["LogEntry"][];
-            leftOut?: number;
-            sources?: components["schemas"]["LogSourceView"][];
-        } | {
-            type: "heartbeat";
-            revision: components["schemas"]["Count"];
-        } | {
-            type: "resync";
-            revision: components["schemas"]["Count"];
-            reason: string;
-        } | {
-            type: "gone";
-            revision: components["schemas"]["Count"];
-            reason: string;
-        } | components["schemas"]["StreamError"];
-        FleetStreamMessage: {
-            type: "changes";
-            revision: components["schemas"]["Count"];
-            asOf: components["schemas"]["Instant"];
-            sentAt: components["schemas"]["Instant"];
-            changed: components["schemas"]["AppSummary"][];
-            removed: components["schemas"]["AppRef"][];
-            clusters?: components["schemas"]["ClusterStatusView"][];
-            problems?: string[];
-        } | components["schemas"]["Heartbeat"] | {
-            type: "resync";
-            revision: components["schemas"]["Count"];
-            reason: string;
-        } | components["schemas"]["StreamError"];
-        ResourceAmounts: {
-            cpu?: string;
-            memory?: string;
-        };
-        ResourceOptions: {
-            requests?: components["schemas"]["ResourceAmounts"];
-            limits?: components["schemas"]["ResourceAmounts"];
-        };
-        NoPersistence: {
-            type: "none";
-        };
-        EmptyDirPersistence: {
-            type: "emptyDir";
-        };
-        ClaimPersistence: {
-            type: "claim";
-            storageClass?: string;
-            size: string;
-            accessMode: "ReadWriteOnce" | "ReadWriteOncePod" | "ReadWriteMany";
-        };
-        ConsulOptions: {
-            kind: "consul";
-            preset: "course" | "recommended";
-            servers: 1 | 3 | 5 | 7 | 9;
-            backupSchedule?: string;
-            imagePullSecrets?: string[];
-            datacenter?: string;
-            extraConfig?: {
+        HistoryView: {
+            items: ({
+                at: components["schemas"]["Instant"];
+                fromUid: string;
+                toUid: string;
+                claim: "same" | "new" | "none" | "unknown";
+                nodeId: "same" | "new" | "unknown";
+                ordinal: components["schemas"]["Count"];
+            } & {
                 [key: string]: unknown;
-            };
-            labels?: {
-                [key: string]: string;
-            };
-            podAnnotations?: {
-                [key: string]: string;
-            };
-            nodeSelector?: {
-                [key: string]: string;
-            };
-            tolerations?: {
-                key?: string;
-                operator?: "Equal" | "Exists";
-                value?: string;
-                effect?: "NoSchedule" | "PreferNoSchedule" | "NoExecute";
-                tolerationSeconds?: number;
-            }[];
-            priorityClassName?: string;
-            gossipSecret?: string;
-            podSecurity?: "restricted" | "arbitrary-uid";
-            image: string;
-            persistence: components["schemas"]["NoPersistence"] | components["schemas"]["EmptyDirPersistence"] | components["schemas"]["ClaimPersistence"];
-            antiAffinity: {
-                type: "required" | "preferred" | "off";
-                topologyKey: string;
-            };
-            leave: {
-                enabled: boolean;
-                gracePeriodSeconds: number;
-            };
-            gossipEncryption: boolean;
-            tls: boolean;
-            acls: boolean;
-            resources: components["schemas"]["ResourceOptions"];
-            readinessProbe: boolean;
-            podManagementPolicy: "OrderedReady" | "Parallel";
-            publishNotReadyAddresses: boolean;
-            minQuorum: number;
+            })[];
         };
-        InlinePages: {
-            [key: string]: string;
-        };
-        HtmlOptions: {
-            source: "generated";
-        } | {
-            source: "inline";
-            pages: components["schemas"]["InlinePages"];
-        } | {
-            source: "git";
-            repository: string;
-            ref?: string;
-            image: string;
-        };
-        NginxOptions: {
-            podSecurity?: "restricted" | "arbitrary-uid";
-            kind: "nginx";
-            imagePullSecrets?: string[];
-            labels?: {
-                [key: string]: string;
-            };
-            podAnnotations?: {
-                [key: string]: string;
-            };
-            nodeSelector?: {
-                [key: string]: string;
-            };
-            tolerations?: {
-                key?: string;
-                operator?: "Equal" | "Exists";
-                value?: string;
-                effect?: "NoSchedule" | "PreferNoSchedule" | "NoExecute";
-                tolerationSeconds?: number;
-            }[];
-            priorityClassName?: string;
-            replicas: number;
-            image: string;
-            html: components["schemas"]["HtmlOptions"];
-            volume: components["schemas"]["EmptyDirPersistence"] | components["schemas"]["ClaimPersistence"];
-            resources: components["schemas"]["ResourceOptions"];
-        };
-        EntityDescription: {
-            owner: string;
-            title?: string;
-            description?: string;
-            system?: string;
-            lifecycle?: string;
-            tags?: string[];
-        };
-        CreateAppRequest: {
-            ref: components["schemas"]["AppRef"];
-            entityRef?: string;
-            expectedOwner?: string;
-            ifExists?: "update" | "refuse";
-            taskId?: string;
-            defaultedImages?: ("app" | "git")[];
-            given?: string[];
-            overwritePages?: boolean;
-            entity?: components["schemas"]["EntityDescription"];
-            options: components["schemas"]["ConsulOptions"] | components["schemas"]["NginxOptions"];
-        };
-        WriteFailure: {
-            object: components["schemas"]["ObjectRef"];
-            message: string;
-            next: string;
-        };
-        DeletionChoices: {
-            deleteClaims: boolean;
-            deleteData?: boolean;
-            deleteSecrets: boolean;
-        };
-        RepairAction: Record<string, unknown>;
-        RaftMark: Record<string, unknown>;
-        PlannedBackup: Record<string, unknown>;
-        ProtectionState: "failing" | "unprotected" | "unknown" | "protected" | "no-data";
-        DescribedEntitiesView: {
-            items: components["schemas"]["DescribedEntity"][];
-            complete: boolean;
-            incompleteClusters?: string[];
-            clusters: components["schemas"]["ClusterStatusView"][];
-        };
-        DescribedEntity: {
-            ref: components["schemas"]["AppRef"];
-            entityRef: string;
-            description: components["schemas"]["EntityDescription"];
-            createdAt?: components["schemas"]["Instant"];
-        };
-        ClusterStatusView: {
-            name: string;
-            title?: string;
-            state: "live" | "partial" | "stale" | "failed" | "loading";
-            message?: string;
-            notLive: components["schemas"]["ResourceFreshness"][];
-            configProblems?: string[];
-            isLimited?: boolean;
-        };
-        ResourceFreshness: {
-            resource: string;
-            state: components["schemas"]["FreshnessState"];
-            since: components["schemas"]["Instant"];
-            message?: string;
-            missingVerb?: "list" | "watch";
-            isClusterWide?: boolean;
-        };
-        FreshnessState: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
         TimelineView: {
             asOf: components["schemas"]["Instant"];
             items: components["schemas"]["TimelineEntry"][];
@@ -1033,12 +987,6 @@ export interface components {
             evidence: components["schemas"]["Evidence"][];
         };
         TimelineLane: "verdict" | "identity" | "member" | "claim" | "cluster" | "action";
-        Evidence: {
-            object: string;
-            field: string;
-            value: string;
-            at?: components["schemas"]["Instant"];
-        };
         TrendsView: {
             range: components["schemas"]["TrendRange"];
             from: string;
@@ -1349,6 +1297,11 @@ export interface components {
             count: components["schemas"]["Count"];
             names?: string[];
         };
+        ChangeTotals: {
+            added: components["schemas"]["Count"];
+            changed: components["schemas"]["Count"];
+            removed: components["schemas"]["Count"];
+        };
         RecordChanges: {
             type: string;
             title: string;
@@ -1357,6 +1310,18 @@ export interface components {
                 name: string;
                 change: "added" | "changed" | "removed";
             }[];
+        };
+        RepairApproval: {
+            id?: string;
+            request: components["schemas"]["RepairRequest"];
+            planId: string;
+            expiresAt: components["schemas"]["Instant"];
+            name: string;
+            acceptsLoss?: boolean;
+            acceptsStaleSurvivor?: boolean;
+            acceptsForeignBackup?: boolean;
+            acceptsRisks?: string[];
+            reason: string;
         };
         RepairBackupsView: {
             backups: components["schemas"]["RepairBackup"][];
@@ -1468,17 +1433,6 @@ export interface components {
             bytes?: components["schemas"]["Count"];
             error?: string;
         };
-        BackupStatus: {
-            state: "ok" | "failed" | "overdue" | "none";
-            lastAt?: components["schemas"]["Instant"];
-            graceEndsAt?: components["schemas"]["Instant"];
-            missingData?: {
-                reason: "KeysDropped" | "Recreated";
-                since: components["schemas"]["Instant"];
-                message: string;
-                backupId?: string;
-            };
-        };
         BackupDiff: {
             backupId: string;
             asOf: components["schemas"]["Instant"];
@@ -1504,6 +1458,39 @@ export interface components {
                 live?: string;
                 isTruncated?: boolean;
             };
+        };
+        ClusterForecastRequest: {
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+            accept?: string[];
+            type: "lose-node";
+            node: string;
+        } | {
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+            accept?: string[];
+            type: "drain-node";
+            node: string;
+        } | {
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+            accept?: string[];
+            type: "replace-nodes";
+            nodeSelector?: components["schemas"]["NodeSelector"];
+            node?: string;
+        } | {
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+            accept?: string[];
+            type: "zone-outage";
+            zone: string;
+        };
+        NodeSelector: string | {
+            [key: string]: string;
         };
         ClusterForecastView: {
             partial: boolean;
@@ -1582,6 +1569,31 @@ export interface components {
             drain: components["schemas"]["ForecastOutcome"];
             impact: components["schemas"]["ForecastImpact"];
         };
+        ForecastQuestion: {
+            type: "lose-pods";
+            ordinals: components["schemas"]["Count"][];
+        } | {
+            type: "delete-pods";
+            ordinals: components["schemas"]["Count"][];
+        } | {
+            type: "lose-node";
+            node: string;
+        } | {
+            type: "drain-node";
+            node: string;
+        } | {
+            type: "scale";
+            replicas: number;
+        } | {
+            type: "roll-out";
+        } | {
+            type: "replace-nodes";
+            nodeSelector?: components["schemas"]["NodeSelector"];
+            node?: string;
+        } | {
+            type: "zone-outage";
+            zone: string;
+        };
         ForecastView: {
             outcome: components["schemas"]["ForecastOutcome"];
             impact: components["schemas"]["ForecastImpact"];
@@ -1605,15 +1617,6 @@ export interface components {
             writes?: "yes" | "no" | "unknown";
             lost: string[];
             blockers: components["schemas"]["ForecastBlocker"][];
-        };
-        QuorumView: {
-            leader?: string;
-            voters?: components["schemas"]["Count"];
-            aliveVoters?: components["schemas"]["Count"];
-            needed?: components["schemas"]["Count"];
-            unknownVoters?: components["schemas"]["Count"];
-            canLose?: components["schemas"]["Count"];
-            sentence: string;
         };
         ForecastBlocker: {
             reason: "DisruptionBudget" | "AntiAffinity" | "PinnedVolume" | "NoNode" | "NodeLost" | "EmptyDir" | "OrderedReady" | "NotReady" | "OnDelete" | "Partition";
@@ -1681,6 +1684,24 @@ export interface components {
             text: string;
             note?: "started" | "ended";
         };
+        LogStreamMessage: {
+            type: "entries";
+            revision: components["schemas"]["Count"];
+            entries: components["schemas"]["LogEntry"][];
+            leftOut?: number;
+            sources?: components["schemas"]["LogSourceView"][];
+        } | {
+            type: "heartbeat";
+            revision: components["schemas"]["Count"];
+        } | {
+            type: "resync";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | {
+            type: "gone";
+            revision: components["schemas"]["Count"];
+            reason: string;
+        } | components["schemas"]["StreamError"];
         ConsulMembersView: {
             text: string;
             pod: string;
@@ -1688,6 +1709,11 @@ export interface components {
         ConsulVotersView: {
             voters: string[];
             pod: string;
+        };
+        DeletionChoices: {
+            deleteClaims: boolean;
+            deleteData?: boolean;
+            deleteSecrets: boolean;
         };
         DeleteAppResult: {
             dryRun: boolean;
@@ -1709,6 +1735,29 @@ export interface components {
                 createdAt: components["schemas"]["Instant"];
             }[];
             unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
+        };
+        WriteFailure: {
+            object: components["schemas"]["ObjectRef"];
+            message: string;
+            next: string;
+        };
+        LeftoverClaimsView: {
+            items: {
+                ref: components["schemas"]["AppRef"];
+                claims: (components["schemas"]["ClaimView"] & {
+                    name: string;
+                })[];
+                snapshots?: {
+                    name: string;
+                    claim: string;
+                    takenAt?: string;
+                    bytes?: number;
+                }[];
+                warning: string;
+                command: string;
+            }[];
+            problems: string[];
+            deleted?: components["schemas"]["DeletedAppView"];
         };
         ActivityView: {
             items: {
@@ -1787,6 +1836,129 @@ export interface components {
             bindingMode: "Immediate" | "WaitForFirstConsumer";
             reclaimPolicy: string;
         };
+        CreateAppRequest: {
+            ref: components["schemas"]["AppRef"];
+            entityRef?: string;
+            entity?: components["schemas"]["EntityDescription"];
+            expectedOwner?: string;
+            ifExists?: "update" | "refuse";
+            taskId?: string;
+            defaultedImages?: ("app" | "git")[];
+            given?: string[];
+            overwritePages?: boolean;
+            options: components["schemas"]["ConsulOptions"] | components["schemas"]["NginxOptions"];
+        };
+        ConsulOptions: {
+            labels?: {
+                [key: string]: string;
+            };
+            podAnnotations?: {
+                [key: string]: string;
+            };
+            nodeSelector?: {
+                [key: string]: string;
+            };
+            tolerations?: ({
+                key?: string;
+                operator?: "Equal" | "Exists";
+                value?: string;
+                effect?: "NoSchedule" | "PreferNoSchedule" | "NoExecute";
+                tolerationSeconds?: number;
+            } & {
+                [key: string]: unknown;
+            })[];
+            priorityClassName?: string;
+            datacenter?: string;
+            extraConfig?: Record<string, unknown>;
+            kind: "consul";
+            preset: "course" | "recommended";
+            servers: 1 | 3 | 5 | 7 | 9;
+            image: string;
+            persistence: components["schemas"]["NoPersistence"] | components["schemas"]["EmptyDirPersistence"] | components["schemas"]["ClaimPersistence"];
+            antiAffinity: {
+                type: "required" | "preferred" | "off";
+                topologyKey: string;
+            };
+            leave: {
+                enabled: boolean;
+                gracePeriodSeconds: number;
+            };
+            gossipEncryption: boolean;
+            tls: boolean;
+            acls: boolean;
+            resources: components["schemas"]["ResourceOptions"];
+            readinessProbe: boolean;
+            podManagementPolicy: "OrderedReady" | "Parallel";
+            publishNotReadyAddresses: boolean;
+            minQuorum: number;
+            backupSchedule?: string;
+            imagePullSecrets?: string[];
+            gossipSecret?: string;
+            podSecurity?: "restricted" | "arbitrary-uid";
+        };
+        NoPersistence: {
+            type: "none";
+        };
+        EmptyDirPersistence: {
+            type: "emptyDir";
+        };
+        ClaimPersistence: {
+            type: "claim";
+            storageClass?: string;
+            size: string;
+            accessMode: "ReadWriteOnce" | "ReadWriteOncePod" | "ReadWriteMany";
+        };
+        ResourceOptions: {
+            requests?: components["schemas"]["ResourceAmounts"];
+            limits?: components["schemas"]["ResourceAmounts"];
+        };
+        ResourceAmounts: {
+            cpu?: string;
+            memory?: string;
+        };
+        NginxOptions: {
+            labels?: {
+                [key: string]: string;
+            };
+            podAnnotations?: {
+                [key: string]: string;
+            };
+            nodeSelector?: {
+                [key: string]: string;
+            };
+            tolerations?: ({
+                key?: string;
+                operator?: "Equal" | "Exists";
+                value?: string;
+                effect?: "NoSchedule" | "PreferNoSchedule" | "NoExecute";
+                tolerationSeconds?: number;
+            } & {
+                [key: string]: unknown;
+            })[];
+            priorityClassName?: string;
+            kind: "nginx";
+            replicas: number;
+            image: string;
+            html: components["schemas"]["HtmlOptions"];
+            volume: components["schemas"]["EmptyDirPersistence"] | components["schemas"]["ClaimPersistence"];
+            resources: components["schemas"]["ResourceOptions"];
+            imagePullSecrets?: string[];
+            podSecurity?: "restricted" | "arbitrary-uid";
+        };
+        HtmlOptions: {
+            source: "generated";
+        } | {
+            source: "inline";
+            pages: components["schemas"]["InlinePages"];
+        } | {
+            source: "git";
+            repository: string;
+            ref?: string;
+            image: string;
+        };
+        InlinePages: {
+            [key: string]: string;
+        };
         PreflightReport: {
             findings: components["schemas"]["PreflightFinding"][];
             allowed: boolean;
@@ -1810,139 +1982,6 @@ export interface components {
             changes: components["schemas"]["ObjectChange"][];
             notes: string[];
             failure?: components["schemas"]["WriteFailure"];
-        };
-        NextStep: {
-            sentence: string;
-            since?: components["schemas"]["Instant"];
-            command?: string;
-            by?: string;
-            requests?: components["schemas"]["RepairRequest"][];
-        };
-        AppSummary: {
-            id: string;
-            kind: components["schemas"]["AppKindName"];
-            provider?: string;
-            state: components["schemas"]["HealthState"];
-            checked?: components["schemas"]["Checked"];
-            sentence?: string;
-            canLose?: components["schemas"]["Count"];
-            storage: components["schemas"]["Survival"];
-            usedPercent?: components["schemas"]["Count"];
-            isFilling?: boolean;
-            identities: string;
-            entityRefs?: string[];
-            owners?: string[];
-            changedAt?: components["schemas"]["Instant"];
-            protection?: components["schemas"]["Protection"];
-            backup?: components["schemas"]["BackupStatus"];
-            snapshotAt?: string;
-            hasSingleCopy?: boolean;
-            hasUnknownCopies?: boolean;
-            hasBackupTool?: boolean;
-            copies?: components["schemas"]["Count"];
-            since?: string;
-            details?: {
-                reason: string;
-                replicas: components["schemas"]["Count"];
-                readyReplicas: components["schemas"]["Count"];
-                images: string[];
-                recommendations: string[];
-            };
-        };
-        Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
-        Protection: {
-            state: components["schemas"]["ProtectionState"];
-            reason: string;
-            newestAt?: components["schemas"]["Instant"];
-        };
-        DeletedAppView: {
-            claims: string[];
-            volumes: string[];
-            secrets: string[];
-            pods: string[];
-            snapshots: string[];
-            backups: {
-                id: string;
-                createdAt: components["schemas"]["Instant"];
-            }[];
-            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
-            ref: components["schemas"]["AppRef"];
-            deletedAt: components["schemas"]["Instant"];
-        };
-        SingleCopy: "lost-on-move" | "holds-pod" | "unknown-node";
-        WaitView: {
-            for: "node" | "provisioner" | "attachment" | "restore";
-            since: components["schemas"]["Instant"];
-            until: string;
-        };
-        PlaceView: {
-            node: string;
-            zone?: string;
-            nodeReady?: "True" | "False" | "Unknown";
-        };
-        PageView: {
-            path?: string;
-            status?: number;
-            title?: string;
-            sha256?: string;
-            bytes?: components["schemas"]["Count"];
-            sibling?: "same" | "different";
-            sameAs?: components["schemas"]["Count"][];
-            error?: string;
-            probedAt?: components["schemas"]["Instant"];
-        };
-        MemberHealthView: {
-            id?: string;
-            role: "leader" | "follower" | "learner" | "electing" | "unknown";
-            hasLeader?: boolean;
-            serving?: boolean;
-            stopBlocker?: string;
-            applied?: components["schemas"]["Count"];
-            lag?: components["schemas"]["Count"];
-            isBehind?: boolean;
-            problems?: components["schemas"]["MemberProblem"][];
-            error?: string;
-            probedAt?: components["schemas"]["Instant"];
-        };
-        MemberProblem: {
-            severity: "warning" | "critical";
-            message: string;
-            fix?: string;
-            effect?: "writes-fail" | "catching-up" | "unchecked";
-        };
-        SnapshotsView: {
-            items: components["schemas"]["SnapshotView"][];
-            omitted?: components["schemas"]["Count"];
-            unavailable?: string;
-            newestAt?: string;
-            notRestored?: string;
-            copy?: components["schemas"]["SnapshotCopyView"];
-        };
-        SnapshotView: {
-            name: string;
-            claim: string;
-            ordinal: components["schemas"]["Count"];
-            state: "ready" | "pending" | "deleting";
-            takenAt?: string;
-            bytes?: number;
-            error?: string;
-            set?: string;
-            scheduledSet?: string;
-            deletionPolicy?: string;
-            isForeign?: boolean;
-        };
-        SnapshotCopyView: {
-            pod: string;
-            snapshot: string;
-            ordinal: components["schemas"]["Count"];
-            state: "provisioning" | "provisioned" | "deleting";
-            expiresAt: components["schemas"]["Instant"];
-            command: string;
-        };
-        DetectedSetting: {
-            name: string;
-            value: string;
-            source: "args" | "config" | "env" | "ports" | "image" | "default" | "server" | "annotation";
         };
     };
     responses: {
@@ -2248,7 +2287,7 @@ export interface operations {
     GetRepairPlan: {
         parameters: {
             query?: {
-                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "copy-snapshot" | "delete-copy" | "set-schedule" | "update" | "upgrade" | "renew-certificate" | "form-cluster" | "finish" | "restore";
+                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "roll-back" | "scale" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "set-schedule" | "copy-snapshot" | "delete-copy" | "update" | "upgrade" | "renew-certificate" | "form-cluster" | "finish" | "restore";
                 backup?: string;
                 key?: string[];
                 prefix?: string;
@@ -2961,7 +3000,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": Omit<model.DeleteAppRequest, 'ref'>;
+                "application/json": Conforming<model.DeletionChoices, components["schemas"]["DeletionChoices"]>;
             };
         };
         responses: {

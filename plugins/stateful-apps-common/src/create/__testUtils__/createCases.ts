@@ -1,5 +1,5 @@
 import { CreateAppRequest, EntityDescription } from '../../model';
-import { PodOptions } from '../../model/create';
+import { PodOptions } from '../../model/appOptions';
 import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { ConsulInput, NginxInput } from '../input/types';
 import { pairwise } from './pairwise';

@@ -6,7 +6,7 @@ import {
   PodSecurity,
   ResourceOptions,
 } from '../../model';
-import { PodOptions } from '../../model/create';
+import { PodOptions } from '../../model/appOptions';
 
 /** PVC options in which only `type` is required. */
 export type ClaimInput = { type: 'claim' } & Partial<

@@ -1,11 +1,7 @@
 import { matchesPattern } from '../../input/namespaces';
 import { matchesLabels } from '../../lib/labels';
-import {
-  AppOptions,
-  CreateAppRequest,
-  PodOptions,
-  PreflightFinding,
-} from '../../model/create';
+import { AppOptions, PodOptions } from '../../model/appOptions';
+import { CreateAppRequest, PreflightFinding } from '../../model/create';
 import { DisruptionBudgetFacts } from '../../model/facts';
 import { ServiceFacts } from '../../model/services';
 import { buildApp } from '../buildApp';

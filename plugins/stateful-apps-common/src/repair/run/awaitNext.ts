@@ -1,5 +1,5 @@
 import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
-import { OPERATIONS } from '../../model/repairRequest';
+import { OPERATIONS } from '../../model/operationTable';
 import { dueSince, hasTimedOut } from '../steps/progress';
 import { STEPS } from '../steps/STEPS';
 import { Condition } from './Condition';
