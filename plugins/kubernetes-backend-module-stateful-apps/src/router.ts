@@ -133,7 +133,10 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
     members: new MemberClient(client, tunnels),
     auditor,
     off,
-    copyImage: parseCopyImage(config.getOptional('statefulApps.snapshots')),
+    copyImage: parseCopyImage(
+      // A dotted key would throw if the section is no object, and stop the Kubernetes plugin.
+      config.getOptional<{ snapshots?: unknown }>('statefulApps')?.snapshots,
+    ),
     shutdown: shutdown.signal,
   };
 

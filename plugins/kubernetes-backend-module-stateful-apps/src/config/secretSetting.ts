@@ -5,6 +5,8 @@ import {
   parseCredential,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { isUtf8 } from 'node:buffer';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 
 /** A token, certificate or key that is configured inline or as a file. */
@@ -53,9 +55,24 @@ export async function resolveTextSetting(
   const typed = setting.text?.trim() || (await readSettingFile(setting));
   if (!key) return typed;
   const { text, mistake } = parseCredential(key, typed);
-  if (text) return text;
+  if (text && isIntact(key, text)) return text;
   const subject = setting.text ? key : `The content of ${key}File`;
-  throw new GatewayError('unreadable', `${subject} of ${at} ${mistake}`);
+  const problem = text
+    ? 'is damaged or encrypted. Set a whole, unencrypted PEM text.'
+    : mistake;
+  throw new GatewayError('unreadable', `${subject} of ${at} ${problem}`);
+}
+
+/** TLS would silently ignore a damaged CA. */
+function isIntact(key: string, text: string): boolean {
+  try {
+    if (key === 'key') createPrivateKey(text);
+    if (key === 'ca' || key === 'cert')
+      text.split(/^(?=-----BEGIN)/m).map(it => new X509Certificate(it));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 async function readSettingFile({
@@ -80,9 +97,8 @@ async function readSettingFile({
       { cause: error },
     );
   }
-  // A binary certificate (DER) starts with a sequence whose length takes two bytes.
-  const isBinary = content[0] === 0x30 && content[1] === 0x82;
-  const text = content.toString(isBinary ? 'base64' : 'utf8').trim();
+  const isDer = (key === 'ca' || key === 'cert') && !isUtf8(content);
+  const text = content.toString(isDer ? 'base64' : 'utf8').trim();
   if (text) return text;
   throw new GatewayError(
     'unreadable',

@@ -1,3 +1,4 @@
+import { decodeJwt } from 'jose';
 import { z } from 'zod';
 
 /** Seconds since the epoch, up to the year 9999. */
@@ -11,9 +12,8 @@ const claimsSchema = z.object({
 
 /** The claims of a JWT, unverified; none for any other token. */
 export function tokenClaims(token: string): z.infer<typeof claimsSchema> {
-  const payload = Buffer.from(token.split('.')[1] ?? '', 'base64url');
   try {
-    return claimsSchema.parse(JSON.parse(payload.toString()));
+    return claimsSchema.parse(decodeJwt(token));
   } catch {
     return {};
   }

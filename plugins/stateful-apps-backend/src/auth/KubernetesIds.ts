@@ -7,7 +7,7 @@ import {
   KUBERNETES_ID_ANNOTATION,
   KUBERNETES_NAMESPACE_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
-import { chunk } from '../lib/chunk';
+import chunk from 'lodash/chunk';
 import { Clock } from '../lib/clock';
 import { appIdOf, CatalogEntry, entryOf } from './EntityOwners';
 

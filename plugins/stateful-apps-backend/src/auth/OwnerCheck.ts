@@ -13,8 +13,8 @@ import {
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { MissingOwners } from '@stateful-apps/backstage-plugin-common';
 import { parseAccessRules } from '@stateful-apps/backstage-plugin-common/internal';
+import chunk from 'lodash/chunk';
 import { withDeadline } from '../lib/async';
-import { chunk } from '../lib/chunk';
 import { Clock } from '../lib/clock';
 
 const BATCH = 500;

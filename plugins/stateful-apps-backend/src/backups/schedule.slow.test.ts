@@ -1,7 +1,8 @@
 import { ConfigReader } from '@backstage/config';
 import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
 import { BackupDriver } from '../__testUtils__/BackupDriver';
-import { nextDueAt, readBackupSettings } from './settings';
+import { nextDueAt } from '../lib/schedule';
+import { readBackupSettings } from './settings';
 
 jest.setTimeout(300_000);
 
@@ -38,12 +39,15 @@ describe('backup settings', () => {
     expect(nextDueAt(parsed, Date.parse('2026-03-29T00:00:00Z'))).toBe(dueAt);
   });
 
-  it.each(['61 * * * *', '0 0 30 2 *', 'a b c d e'])('refuse %s', schedule => {
-    expect(read({ schedule }).schedule!.parsed).toEqual({
-      type: 'invalid',
-      error: expect.stringContaining('not a valid cron expression'),
-    });
-  });
+  it.each(['61 * * * *', '0 0 30 2 *', '0 0 * * x', '*/0 * * * *'])(
+    'refuse %s',
+    schedule => {
+      expect(read({ schedule }).schedule!.parsed).toEqual({
+        type: 'invalid',
+        error: expect.stringContaining('not a valid cron expression'),
+      });
+    },
+  );
 
   it('schedule rehearsals only with the opt-in', () => {
     const settings = read({ rehearsal: { schedule: '1d' } });
@@ -85,9 +89,12 @@ describe('scheduled backups', () => {
     const second = await stage.addBackend();
     expect(await advice()).toBe(true);
     stage.annotate(ANNOTATION_BACKUP_SCHEDULE, ' * * * * *\n');
+    const soon = new Date(stage.now() + 15_000).toISOString();
     const all = await succeeded(3);
-    const minutes = all.map(({ startedAt }) => startedAt.slice(0, 16));
-    expect(new Set(minutes).size).toBe(all.length);
+    // The oldest run started at once, and not at a due time.
+    const minutes = all.slice(0, -1).map(it => it.startedAt.slice(0, 16));
+    expect(new Set(minutes).size).toBe(minutes.length);
+    expect(all.at(-1)!.startedAt < soon).toBe(true);
     expect(all.every(({ trigger }) => trigger === 'schedule')).toBe(true);
     expect(await advice()).toBe(false);
     expect((await stage.list()).schedule).toEqual({
@@ -152,28 +159,6 @@ describe('scheduled backups', () => {
       'Backup of course/consul on practice failed',
       'Backup problem of course/consul on practice is resolved',
     ]);
-  });
-
-  it('run on an ambiguous schedule, but displace no earlier backup', async () => {
-    stage = await BackupDriver.start({
-      backups: { retention: { last: 1, daily: 0, weekly: 0 } },
-    });
-    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '1h');
-    const [{ backupId }] = await succeeded(1);
-    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '1M');
-    await succeeded(3);
-    const { items, warnings } = await stage.until(async () => {
-      const view = await stage.list();
-      return view.items.length === 2 && view;
-    });
-    expect(items[1].id).toBe(backupId);
-    expect(warnings).toEqual([expect.stringContaining('"1M" is ambiguous')]);
-    const setup = await stage.during(
-      fetch(`${stage.backends[0].url}/setup/check`, { method: 'POST' }).then(
-        it => it.text(),
-      ),
-    );
-    expect(setup).toContain('M is read as minutes');
   });
 
   it('show an invalid schedule as overdue, and notify the owner', async () => {

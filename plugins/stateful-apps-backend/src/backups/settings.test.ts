@@ -18,6 +18,7 @@ describe('statefulApps.backups.schedule', () => {
     ['off', { type: 'off' }],
     [false, { type: 'off' }],
     [{ hours: 6 }, sixHours],
+    [{ months: 1 }, { type: 'interval', ms: 30 * 86_400_000 }],
     [{ frequency: { hours: 6 }, timeout: { minutes: 5 } }, sixHours],
     [{ frequency: 'PT6H' }, sixHours],
     [{ frequency: { hours: '5', minutes: 60 } }, sixHours],
@@ -51,11 +52,11 @@ describe('statefulApps.backups.schedule', () => {
     expect(rehearsalSchedule).toBeUndefined();
   });
 
-  it('names each setting that is ambiguous', () => {
+  it('names each setting that is invalid', () => {
     const rehearsal = { schedule: '1M', unattended: true };
     expect(scheduleWarnings(read({ schedule: '6h 12h', rehearsal }))).toEqual([
-      expect.stringContaining('backups.rehearsal.schedule: "1M" is ambiguous'),
-      expect.stringContaining('backups.schedule: "6h 12h" is ambiguous'),
+      expect.stringContaining('backups.rehearsal.schedule is invalid. "1M"'),
+      expect.stringContaining('backups.schedule is invalid. "6h 12h"'),
     ]);
   });
 });

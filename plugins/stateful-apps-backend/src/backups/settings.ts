@@ -8,23 +8,19 @@ import {
   BackupSchedule,
   matchesNamespace,
   namespaceEntryType,
-  parseBackupSchedule,
   parseDuration,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { CronTime } from 'cron';
 import {
   describeNearMiss,
   readNamespacesByCluster,
   withConfigProblems,
 } from '../lib/config';
+import { parseSchedule } from '../lib/schedule';
 
 const PATH = 'statefulApps.backups';
 
 const DEFAULT_SCHEDULE = '6h';
-
-/** The part of `statefulApps` that has a default schedule. */
-type Section = 'backups' | 'snapshots';
 
 /** A schedule, and where it is set. */
 export interface Schedule {
@@ -77,8 +73,6 @@ export function readBackupSettings(config: Config): BackupSettings {
     warnings.push(
       `No rehearsals are scheduled. They use the repair credential without a user's approval; set ${PATH}.rehearsal.unattended to true to allow that.`,
     );
-  } else if (warningOf(rehearsal)) {
-    warnings.push(`${PATH}.rehearsal.schedule: ${warningOf(rehearsal)}`);
   }
   return {
     clusters,
@@ -152,41 +146,20 @@ function textOf(value: JsonValue | undefined): string | undefined {
   }
   if (entries.length === 1 && typeof value.cron === 'string') return value.cron;
   if (entries.length === 1 && value.trigger === 'manual') return 'off';
-  const terms = entries.map(([unit, amount]) => `${amount} ${unit}`);
-  const isDuration = terms.every(term => parseDuration(term) !== undefined);
-  return isDuration ? terms.join(' ') : undefined;
-}
-
-/** Why a schedule probably does not run as it was meant, with the name of its setting. */
-export function describeAmbiguity(
-  schedule: Schedule | undefined,
-  section: Section = 'backups',
-): string | undefined {
-  const warning = warningOf(schedule);
-  if (!warning) return undefined;
-  const setting =
-    schedule?.source === 'annotation'
-      ? `The annotation ${ANNOTATION_BACKUP_SCHEDULE}`
-      : `statefulApps.${section}.schedule`;
-  return `${setting}: ${warning} Until then, retention keeps all earlier ${section}.`;
-}
-
-export function warningOf(schedule: Schedule | undefined): string | undefined {
-  return schedule && 'warning' in schedule.parsed
-    ? schedule.parsed.warning
-    : undefined;
+  const ms = parseDuration(value);
+  if (ms === undefined) return undefined;
+  const text = entries.map(([unit, amount]) => `${amount} ${unit}`).join(' ');
+  return parseDuration(text) === ms ? text : `${ms / 60_000} minutes`;
 }
 
 /** The problems of all schedules in the config, for the log and the setup check. */
 export function scheduleWarnings(
   { schedule, warnings = [] }: { schedule?: Schedule; warnings?: string[] },
-  section: Section = 'backups',
+  section: 'backups' | 'snapshots' = 'backups',
 ): string[] {
-  const problem =
-    schedule?.parsed.type === 'invalid'
-      ? `statefulApps.${section}.schedule is invalid. ${schedule.parsed.error}`
-      : describeAmbiguity(schedule, section);
-  return problem ? [...warnings, problem] : warnings;
+  if (schedule?.parsed.type !== 'invalid') return warnings;
+  const { error } = schedule.parsed;
+  return [...warnings, `statefulApps.${section}.schedule is invalid. ${error}`];
 }
 
 function toSchedule(
@@ -195,33 +168,7 @@ function toSchedule(
 ): Schedule | undefined {
   const text = input.trim();
   if (!text) return undefined;
-  let parsed = parseBackupSchedule(text);
-  if (parsed.type === 'cron') parsed = checkCron(parsed);
-  return { text: text.slice(0, 200), source, parsed };
-}
-
-/** Every assessment looks up its schedule, and cron takes long to give up on a date such as 30 February. */
-const checkedCrons = new Map<string, BackupSchedule>();
-
-function checkCron(
-  schedule: BackupSchedule & { type: 'cron' },
-): BackupSchedule {
-  const { expression } = schedule;
-  const known = checkedCrons.get(expression);
-  if (known) return known;
-  let checked: BackupSchedule = schedule;
-  try {
-    nextDueAt(schedule, Date.now());
-  } catch (error) {
-    const [reason] = (error as Error).message.split(/\.?\s*\n/);
-    checked = {
-      type: 'invalid',
-      error: `"${expression}" is not a valid cron expression (${reason}). Its fields are minute, hour, day of month, month and day of week.`,
-    };
-  }
-  if (checkedCrons.size >= 1000) checkedCrons.clear();
-  checkedCrons.set(expression, checked);
-  return checked;
+  return { text: text.slice(0, 200), source, parsed: parseSchedule(text) };
 }
 
 /** The annotation overrides the config. */
@@ -237,18 +184,6 @@ export function isActive(schedule: Schedule | undefined): schedule is Schedule {
   return (
     schedule?.parsed.type === 'interval' || schedule?.parsed.type === 'cron'
   );
-}
-
-/** The first due time after `after`, for an interval or a cron expression. */
-export function nextDueAt(schedule: BackupSchedule, after: number): string {
-  if (schedule.type === 'interval') {
-    return new Date(after + schedule.ms).toISOString();
-  }
-  if (schedule.type !== 'cron') throw new Error('The schedule is not active.');
-  return new CronTime(schedule.expression, 'UTC')
-    .getNextDateFrom(new Date(after), 'UTC')
-    .toJSDate()
-    .toISOString();
 }
 
 /** Why an app is not backed up, or `undefined` if it is. */

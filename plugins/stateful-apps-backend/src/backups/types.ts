@@ -49,12 +49,12 @@ export interface BackupRepository {
   /**
    * Encrypts and stores a snapshot, reads it back and verifies it. Only then
    * is it listed. After a failure nothing of it remains. An upload is
-   * unwrapped first; its `length` helps to name a file of another kind.
+   * unwrapped first.
    */
   save(
     backup: NewBackup,
     snapshot: AsyncIterable<Uint8Array>,
-    options?: { signal?: AbortSignal; length?: number },
+    options?: { signal?: AbortSignal },
   ): Promise<BackupManifest>;
 
   /** Backups of every StatefulSet that has had this name, newest first. */

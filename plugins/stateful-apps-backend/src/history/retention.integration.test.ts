@@ -1,7 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { durationWarnings } from '../lib/durationSettings';
 import { scheduleRetention } from './retention';
 
 const DAY_MS = 86_400_000;
@@ -27,33 +26,22 @@ describe('statefulApps.history.retention', () => {
   it.each([
     [undefined, 30],
     [' 180 Days ', 180],
-    ['6 months', 180],
     ['P6M', 180],
-    ['1w 3d', 10],
     [{ weeks: 2 }, 14],
     ['9000y', Infinity],
   ])('reads %j as %d days', async (value, days) => {
     expect(await keptDays(value)).toBe(days);
-    expect(durationWarnings(configOf(value))).toEqual([]);
   });
 
-  it.each([
-    ['6M', /retention is "6M", which is ambiguous.*180d/],
-    ['2000M', /ambiguous/],
-    ['30d 60d', /added up/],
-    ['0d', /less than one day.*180d/],
-    ['6m', /less than one day/],
-    [{ days: -30 }, /less than one day/],
-  ])('deletes nothing for %j, and warns', async (value, warning) => {
-    expect(await keptDays(value)).toBe(Infinity);
-    expect(durationWarnings(configOf(value))).toEqual([
-      expect.stringMatching(warning),
-    ]);
-  });
+  it.each(['0d', '6m', { days: -30 }])('refuses %j as too short', value =>
+    expect(keptDays(value)).rejects.toThrow(/less than 1d\. .*180d/),
+  );
 
-  it.each([30, 'forever', ['30d']])('names the setting for %j', value =>
-    expect(keptDays(value)).rejects.toThrow(
-      /^statefulApps\.history\.retention is .* not a duration/,
-    ),
+  it.each([30, 'forever', [['30d']], '6M', '2000M', '30d 60d', '6 months'])(
+    'names the setting for %j',
+    value =>
+      expect(keptDays(value)).rejects.toThrow(
+        /^statefulApps\.history\.retention is .* not a duration/,
+      ),
   );
 });

@@ -20,7 +20,7 @@ export async function scheduleRetention(options: {
   logger: LoggerService;
 }): Promise<void> {
   const { config, scheduler, memories, clock, logger } = options;
-  const { ms, warning } = readDuration(config, 'history.retention');
+  const ms = readDuration(config, 'history.retention');
   await scheduler.scheduleTask({
     id: 'forget-identity-history',
     frequency: { hours: 24 },
@@ -28,9 +28,7 @@ export async function scheduleRetention(options: {
     initialDelay: { minutes: 10 },
     scope: 'global',
     fn: async () => {
-      // After a doubtful value, only the stores' own fixed limits apply.
-      const since = warning ? 0 : Math.max(0, clock.now() - ms);
-      const before = new Date(since).toISOString();
+      const before = new Date(Math.max(0, clock.now() - ms)).toISOString();
       for (const memory of memories) await memory.prune(before);
       logger.debug(`Deleted history older than ${before}`);
     },

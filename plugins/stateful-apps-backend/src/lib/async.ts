@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import { Clock } from './clock';
 
 /** Lets a loop sleep until it is notified, times out or is aborted. */
@@ -101,11 +102,6 @@ export async function mapLimited<T, R>(
   limit: number,
   task: (item: T) => Promise<R>,
 ): Promise<R[]> {
-  const results: R[] = [];
-  const queue = items.entries();
-  const work = async () => {
-    for (const [index, item] of queue) results[index] = await task(item);
-  };
-  await Promise.all(Array.from({ length: limit }, work));
-  return results;
+  const limited = pLimit(limit);
+  return Promise.all(items.map(item => limited(task, item)));
 }

@@ -61,10 +61,9 @@ it.each<[string, KnownStatus, number[]]>([
   },
 );
 
-it('warns in the setup check of an invalid default and an ambiguous annotation', () => {
-  expect(settingWarnings(install('sometimes', '1M'))).toEqual([
+it('warns in the setup check of an invalid default', () => {
+  expect(settingWarnings(install('sometimes', '1h'))).toEqual([
     expect.stringContaining('statefulApps.snapshots.schedule is invalid'),
-    expect.stringMatching(/course\/db.*keeps all earlier snapshots/),
   ]);
 });
 

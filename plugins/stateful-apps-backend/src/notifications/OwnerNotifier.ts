@@ -236,7 +236,7 @@ export function readNotificationDelay(
   config: RootConfigService,
 ): number | undefined {
   if (config.getOptionalBoolean(ENABLED_KEY) === false) return undefined;
-  return readDuration(config, 'notifications.delay').ms;
+  return readDuration(config, 'notifications.delay');
 }
 
 /**

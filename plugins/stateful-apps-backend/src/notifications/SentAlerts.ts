@@ -1,5 +1,5 @@
 import { Knex } from 'knex';
-import { chunk } from '../lib/chunk';
+import chunk from 'lodash/chunk';
 
 const TABLE = 'admin_alerts';
 /** SQLite inserts at most 500 rows at once. */

@@ -6,10 +6,9 @@ import {
   normalizeQuantity,
   OperationParameter,
   OPERATIONS,
-  parseBackupSchedule,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { CronTime } from 'cron';
 import { z } from 'zod';
+import { parseSchedule } from '../lib/schedule';
 
 /** The same limit as for a forecast, which simulates each pod. */
 const MAX_PODS = 100;
@@ -53,14 +52,8 @@ const schedule = z
   .string('must be a schedule, such as 6h, 0 3 * * * or off')
   .transform(text => text.trim().replace(/\s+/g, ' '))
   .superRefine((text, context) => {
-    const parsed = parseBackupSchedule(text);
+    const parsed = parseSchedule(text);
     if (parsed.type === 'invalid') context.addIssue(parsed.error);
-    if (parsed.type !== 'cron') return;
-    try {
-      new CronTime(parsed.expression, 'UTC').sendAt();
-    } catch {
-      context.addIssue(`"${text}" matches no date.`);
-    }
   });
 
 /** Deeper nesting than any setting has would overflow the stack of the code that compares requests. */

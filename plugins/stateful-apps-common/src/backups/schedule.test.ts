@@ -11,18 +11,11 @@ describe('parseBackupSchedule', () => {
     ['6h', 360],
     [' 6H\n', 360],
     ['30 min', 30],
-    ['1h30m', 90],
-    ['1 hour 30 minutes', 90],
-    ['every 2 days', 2880],
-    ['@every 1m', 1],
     ['60s', 1],
     ['1.5h', 90],
     ['PT6H', 360],
     ['P1DT1M', 1441],
-    ['1H30M', 90],
     ['30 MIN', 30],
-    ['Every hour', 60],
-    ['1 hour and 30 minutes', 90],
   ])('reads %j as %d minutes', (text, minutes) => {
     expect(parseBackupSchedule(text)).toEqual({
       type: 'interval',
@@ -31,34 +24,15 @@ describe('parseBackupSchedule', () => {
   });
 
   it.each([
-    ['@daily', '0 0 * * *'],
+    ['@Daily', '@daily'],
     ['0,30 8-18/2 * jan-jun mon-fri', '0,30 8-18/2 * jan-jun mon-fri'],
     ['*/60 */24 * * *', '*/60 */24 * * *'],
-    ['Hourly', '0 * * * *'],
     [' 0  3 * * MON\n', '0 3 * * mon'],
   ])('reads %j as cron', (text, expression) => {
     expect(parseBackupSchedule(text)).toEqual({ type: 'cron', expression });
   });
 
-  it.each([
-    ['6M', { ms: 6 * MINUTE }, /"6M" is ambiguous.*6m for minutes, or 180d/],
-    ['every 1 M', { ms: MINUTE }, /not months/],
-    ['6h 12h', { ms: 1080 * MINUTE }, /added up/],
-    [
-      '*/90 * * * *',
-      { expression: '*/90 * * * *' },
-      /minute field.*only its first/,
-    ],
-    ['0 */36 * * *', { type: 'cron' }, /hour field/],
-    ['* */6 * * *', { type: 'cron' }, /every minute of those hours/],
-  ])('runs %j, with a warning', (text, reading, warning) => {
-    expect(parseBackupSchedule(text)).toMatchObject({
-      ...reading,
-      warning: expect.stringMatching(warning),
-    });
-  });
-
-  it.each(['off', ' OFF ', 'never', 'false'])('reads %j as off', text => {
+  it.each(['off', ' OFF ', 'false'])('reads %j as off', text => {
     expect(parseBackupSchedule(text)).toEqual({ type: 'off' });
   });
 
@@ -70,12 +44,19 @@ describe('parseBackupSchedule', () => {
     ['-1h', /not a schedule/],
     ['1 month', /not a schedule/],
     ['6h, 12h', /not a schedule/],
-    ['P1M', /not a schedule/],
+    ['6M', /"6M" is not a schedule.*30 min or 180d/],
+    ['6 M ', /not a schedule/],
+    ['6h 12h', /not a schedule/],
+    ['1h30m', /not a schedule/],
+    ['1,5h', /not a schedule/],
+    ['never', /not a schedule.*or off/],
+    ['"0 3 * * *"', /not a schedule/],
+    ['@secondly', /not a schedule/],
+    ['*/90 * * * *', /step of "\*\/90" exceeds/],
+    ['0 */36 * * *', /step of "\*\/36" exceeds/],
+    ['* */6 * * *', /every minute of those hours/],
     ['* * * * * *', /five fields/],
-    ['99 3 * * *', /"99" is not a valid minute \(0 to 59\)/],
-    ['back it up every night', /not a valid cron/],
-    ['*/0 * * * *', /not a valid minute/],
-    ['0 0 * * jan', /not a valid day of week/],
+    ['back it up every night', /not a schedule/],
     ['constructor', /not a schedule/],
     [`${'1a'.repeat(99)}!`, /not a schedule/],
     ['1'.repeat(201), /longer than 200/],

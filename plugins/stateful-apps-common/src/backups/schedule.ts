@@ -1,15 +1,11 @@
 import { parseDuration } from '../input/duration';
-import { didYouMean } from '../input/text';
 import { BackupStatus } from '../model';
 
-/**
- * A parsed backup schedule. Cron expressions are in UTC. A schedule with a
- * `warning` runs, but probably not as it was meant.
- */
+/** A parsed backup schedule. Cron expressions are in UTC. */
 export type BackupSchedule =
   | { type: 'off' }
-  | { type: 'interval'; ms: number; warning?: string }
-  | { type: 'cron'; expression: string; warning?: string }
+  | { type: 'interval'; ms: number }
+  | { type: 'cron'; expression: string }
   | { type: 'invalid'; error: string };
 
 const MINUTE_MS = 60_000;
@@ -24,115 +20,53 @@ const OVERDUE_MS = 15 * MINUTE_MS;
 const FIRST_RETRY_MS = 30_000;
 const MAX_RETRY_MS = 10 * MINUTE_MS;
 
-const OFF = ['off', 'never', 'none', 'false', 'disabled'];
+const CRON =
+  /^(@(hourly|daily|weekly|monthly|yearly)|([\d*,/-]+ ){3}[\w*,/-]+ [\w*,/-]+)$/;
 
-const PRESETS = new Map([
-  ['hourly', '0 * * * *'],
-  ['daily', '0 0 * * *'],
-  ['midnight', '0 0 * * *'],
-  ['weekly', '0 0 * * 0'],
-  ['monthly', '0 0 1 * *'],
-  ['yearly', '0 0 1 1 *'],
-  ['annually', '0 0 1 1 *'],
-]);
-
-const CRON_FIELDS = [
-  { name: 'minute', min: 0, max: 59 },
-  { name: 'hour', min: 0, max: 23 },
-  { name: 'day of month', min: 1, max: 31 },
-  {
-    name: 'month',
-    min: 1,
-    max: 12,
-    aliases: 'jan feb mar apr may jun jul aug sep oct nov dec',
-  },
-  {
-    name: 'day of week',
-    min: 0,
-    max: 7,
-    aliases: 'sun mon tue wed thu fri sat',
-  },
-];
+/** How many values each field of a cron expression has. */
+const CRON_SIZES = [60, 24, 31, 12, 8];
 
 const EXAMPLES =
-  'Use an interval such as 6h or 30 min, a cron expression with five fields such as 0 3 * * *, @daily, or off.';
+  'Use an interval such as 6h, 30 min or 180d, a cron expression with five fields such as 0 3 * * *, @daily, or off.';
 
 /**
- * Parses an interval (`6h`, `30 min`, `1h30m`, `PT6H`), a cron expression, a
- * preset such as `@daily`, or `off`. Dates that never occur, such as 30
- * February, are left to the backend's cron library.
+ * Parses an interval, a cron expression or `off`. The backend checks the values
+ * of cron's fields, because its library does not run in a browser.
  */
 export function parseBackupSchedule(input: string): BackupSchedule {
   if (input.length > MAX_LENGTH) {
     return invalid(`The schedule is longer than ${MAX_LENGTH} characters.`);
   }
-  const typed = input
-    .trim()
-    .replace(/^(["'])(.*)\1$/s, '$2')
-    .replace(/\s+/g, ' ')
-    .replace(/ ?, ?/g, ',')
-    .replace(/[,;. ]+$/, '')
-    .trim();
+  const typed = input.trim().replace(/\s+/g, ' ');
   const text = typed.toLowerCase();
-  if (OFF.includes(text)) return { type: 'off' };
-  const preset = PRESETS.get(text.replace(/^@/, ''));
-  if (preset) return { type: 'cron', expression: preset };
-  const { ms, ambiguity } =
-    parseDuration(
-      typed.replace(/^@?every (?=[a-oq-z])/i, '1 ').replace(/^@?every /i, ''),
-    ) ?? {};
-  if (ms === undefined) {
-    // A list or an object in the config is quoted whole.
-    return text.split(' ').length === 5 && !/^[[{]/.test(text)
-      ? parseCron(text)
-      : invalid(
-          `"${input.trim()}" is not a schedule.${didYouMean(text.replace(/^@/, ''), [...PRESETS.keys(), ...OFF])}`,
-        );
-  }
+  // YAML 1.1 reads off as false.
+  if (text === 'off' || text === 'false') return { type: 'off' };
+  if (CRON.test(text)) return refuseAmbiguousCron(text);
+  const ms = parseDuration(typed);
+  if (ms === undefined) return invalid(`"${typed}" is not a schedule.`);
   if (ms < MINUTE_MS) return invalid('The shortest interval is 1 minute.');
   if (ms > MAX_INTERVAL_MS) return invalid('The longest interval is 366 days.');
-  return { type: 'interval', ms, ...warningOf(typed, ambiguity) };
-}
-
-function warningOf(text: string, ambiguity?: string): { warning?: string } {
-  return ambiguity ? { warning: `"${text}" is ambiguous: ${ambiguity}` } : {};
+  return { type: 'interval', ms };
 }
 
 function invalid(problem: string): BackupSchedule {
   return { type: 'invalid', error: `${problem} ${EXAMPLES}` };
 }
 
-/** Checks the fields here, because the create form runs where the cron library does not. */
-function parseCron(expression: string): BackupSchedule {
+/** These expressions run more often than they seem to, so their backups would displace the earlier ones. */
+function refuseAmbiguousCron(expression: string): BackupSchedule {
   const fields = expression.split(' ');
-  let ambiguity =
-    fields[0] === '*' && fields[1] !== '*'
-      ? 'it runs in every minute of those hours. Write 0 in the first field to run once, or 0-59 for every minute.'
-      : undefined;
-  for (const [position, field] of fields.entries()) {
-    const { name, min, max, aliases = '' } = CRON_FIELDS[position];
-    const numeric = field.replace(/[a-z]+/g, word => {
-      const index = aliases.split(' ').indexOf(word);
-      return index < 0 ? word : String(min + index);
-    });
-    const isValid = numeric.split(',').every(part => {
-      const match = /^(?:\*|(\d+)(?:-(\d+))?)(?:\/(\d+))?$/.exec(part);
-      if (!match) return false;
-      const from = Number(match[1] ?? min);
-      const to = Number(match[2] ?? from);
-      return min <= from && from <= to && to <= max && Number(match[3]) !== 0;
-    });
-    if (!isValid) {
-      return invalid(
-        `"${expression}" is not a valid cron expression: "${field}" is not a valid ${name} (${min} to ${max}).`,
-      );
-    }
-    const steps = [...field.matchAll(/\/(\d+)/g)];
-    if (steps.some(([, step]) => Number(step) > max - min + 1)) {
-      ambiguity = `a step cannot exceed the range of the ${name} field (${min} to ${max}), so "${field}" matches only its first value. Use an interval such as 90m or 36h.`;
-    }
+  if (fields[0] === '*' && fields[1] !== '*') {
+    return invalid(
+      `"${expression}" would run in every minute of those hours. Write 0 in the first field to run once, or 0-59 for every minute.`,
+    );
   }
-  return { type: 'cron', expression, ...warningOf(expression, ambiguity) };
+  const wide = fields.find(
+    (field, at) => Number(/\/(\d+)/.exec(field)?.[1]) > CRON_SIZES[at],
+  );
+  return wide
+    ? invalid(`The step of "${wide}" exceeds the range of its field.`)
+    : { type: 'cron', expression };
 }
 
 /**

@@ -308,9 +308,7 @@ function* checkKubernetesPlugin(settings: unknown): Iterable<ConfigProblem> {
       if (typeof token === 'string') {
         const at = locate('serviceAccountToken');
         const { text, mistake } = parseCredential('serviceAccountToken', token);
-        if (mistake && text === token.trim()) {
-          yield problem(at, `${at.path} is not a token. Set the token itself.`);
-        } else if (mistake) {
+        if (mistake) {
           const found = problem(at, `${at.path} ${mistake}`);
           yield text ? { ...found, isWarning: true } : found;
         }

@@ -19,39 +19,34 @@ const problemsOf = (entry: object) =>
 
 describe('tokens', () => {
   it.each([
-    [`Bearer ${JWT}`, /starts with "Bearer"/],
-    [`Authorization: bearer ${JWT}`, /starts with "Bearer"/],
-    [wrap(JWT), /line break/],
-    [wrap(JWT).replaceAll('\n', ' '), /line break or space/],
-    [`"${JWT}"`, /in quotes/],
-    [btoa(JWT), /base64/],
-    [wrap(btoa(`${JWT}\n`)), /base64/],
-  ])('corrects and reports a copied token (%#)', (typed, mistake) => {
+    `Bearer ${JWT}`,
+    `Authorization: bearer ${JWT}`,
+    wrap(JWT),
+    wrap(JWT).replaceAll('\n', ' '),
+    `"${JWT}"`,
+    btoa(JWT),
+    wrap(btoa(`${JWT}\n`)),
+  ])('corrects and reports a copied token (%#)', typed => {
     expect(parseCredential('serviceAccountToken', typed).text).toBe(JWT);
     const [problem] = problemsOf({ probe: { serviceAccountToken: typed } });
     expect(problem.isWarning).toBe(true);
-    expect(problem.message).toMatch(mistake);
+    expect(problem.message).toContain('set only the token itself');
     expect(problem.message).toContain('clusters[0].probe.serviceAccountToken');
     expect(problem.message).not.toMatch(/canary|ZXlK/);
   });
 
-  it.each([JWT, UUID, 'any text', '/3q2+7w=', 'sha256~abc'])(
+  it.each([JWT, UUID, 'any text', '/3q2+7w=', 'sha256~abc', btoa(UUID)])(
     'leaves %s alone',
     token =>
       expect(parseCredential('token', ` ${token}\n`)).toEqual({ text: token }),
   );
 
-  it.each([
-    [btoa(UUID), /sent as it is/],
-    ['/var/run/secrets/token', /set tokenFile instead/],
-  ])(
-    'reports %s, which Consul may accept, without changing it',
-    (typed, mistake) => {
-      expect(parseCredential('token', typed)).toEqual({
-        text: typed,
-        mistake: expect.stringMatching(mistake),
-      });
-    },
+  it.each([`${JWT} # prod`, `${JWT};`, `token: ${JWT}`, `“${JWT}”`])(
+    'refuses other text around the token of a ServiceAccount (%#)',
+    typed =>
+      expect(parseCredential('serviceAccountToken', typed)).toEqual({
+        mistake: expect.stringContaining('Set only the token'),
+      }),
   );
 
   it('does not guess which of two lines is the token', () => {
@@ -71,7 +66,7 @@ describe('tokens', () => {
     expect(findConfigProblems({ kubernetes })).toMatchObject([
       {
         cluster: 'prod',
-        message: expect.stringMatching(/\.serviceAccountToken is base64/),
+        message: expect.stringMatching(/\.serviceAccountToken .*base64/),
       },
       { cluster: 'prod', message: expect.stringMatching(/\.caData is PEM/) },
     ]);
@@ -103,9 +98,8 @@ describe('certificates and keys', () => {
   });
 
   it.each([
-    [{ ca: '/etc/consul/ca.crt' }, /\.ca looks like a path.*set caFile/],
-    [{ ca: 'ca.pem' }, /set caFile/],
-    [{ ca: pem('CERTIFICATE', BODY.slice(0, 128)) }, /no complete certificate/],
+    [{ ca: '/etc/consul/ca.crt' }, /\.ca has no .*path belongs in caFile/],
+    [{ ca: `${pem()}\n${pem().slice(0, 128)}` }, /no complete certificate/],
     [{ ca: pem('PRIVATE KEY') }, /no complete certificate/],
     [
       { clientCertificate: { key: pem() } },
@@ -113,7 +107,6 @@ describe('certificates and keys', () => {
     ],
     [{ caFile: pem() }, /caFile must be a path.*set ca instead/],
     [{ tokenFile: UUID }, /tokenFile must be a path.*set token instead/],
-    [{ ca: 'A'.repeat(2 ** 21) }, /longer than 1 MiB/],
   ])('names the setting of an unusable value (%#)', (entry, message) => {
     const problems = problemsOf({ consul: [entry] });
     expect(problems).toMatchObject([

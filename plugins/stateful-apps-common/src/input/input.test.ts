@@ -1,5 +1,4 @@
 import fc from 'fast-check';
-import { parseBackupSchedule } from '../backups/schedule';
 import { parseConsulInput } from '../create/input/parse';
 import { pointsBackAt } from '../entities/entityLink';
 import { findAnnotationErrors } from '../entities/readAnnotations';
@@ -89,32 +88,6 @@ describe('action inputs', () => {
         resources: { requests: { cpu: '100m', memory: '128Mi' } },
       }),
     );
-  });
-
-  it.each([
-    ['"0 3 * * *"', '0 3 * * *'],
-    ['0 3, 15 * * *', '0 3,15 * * *'],
-    ['6h,', '6h'],
-    ['Every hour', '1h'],
-    ['1 hour and 30 minutes', '90m'],
-    ['1h, 30m', '90m'],
-  ])('reads the schedule %j as %j', (typed, clean) => {
-    expect(parseBackupSchedule(clean).type).not.toBe('invalid');
-    expect(parseBackupSchedule(typed)).toEqual(parseBackupSchedule(clean));
-  });
-
-  it.each(['1h, 1d', '6h, 12h', '6h and 12h', '1h 30m, 2h'])(
-    'does not sum the list of intervals %j',
-    typed => {
-      expect(parseBackupSchedule(typed).type).toBe('invalid');
-    },
-  );
-
-  it('suggests a preset, and does not guess at a decimal comma', () => {
-    expect(parseBackupSchedule('@dialy')).toMatchObject({
-      error: expect.stringContaining('Did you mean "daily"?'),
-    });
-    expect(parseBackupSchedule('1,5h').type).toBe('invalid');
   });
 });
 

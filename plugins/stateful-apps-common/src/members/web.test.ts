@@ -33,11 +33,11 @@ describe('parseWebPage', () => {
     ],
     ['markup in a title', '<title>&lt;script&gt;</title>', '<script>'],
     ['an escape in a title', '<title>a\u001b[31m\u202eb</title>', 'a[U+202E]b'],
-    [
-      'an unknown reference',
-      '<title>&foo; &#xffffff;</title>',
-      '&foo; &#xffffff;',
-    ],
+    ['an unknown reference', '<title>&foo; &#xffffff;</title>', '&foo; \ufffd'],
+    ['a named reference', '<title>Caf&eacute;</title>', 'Café'],
+    ['a comment', '<!-- <title>a</title> --><title>b</title>', 'b'],
+    ['a script', '<script>"<title>a</title>"</script><title>b</title>', 'b'],
+    ["an image's title", '<svg><title>a</title></svg>', undefined],
   ])('copes with %s', (_, body, title) => {
     expect(parseWebPage({ status: 200, body }).title).toBe(title);
   });

@@ -1,3 +1,4 @@
+import { defaultTreeAdapter, DefaultTreeAdapterTypes, parse } from 'parse5';
 import { asText } from '../lib/json';
 import { detachString } from '../lib/text';
 import { WebProbe } from '../model';
@@ -17,48 +18,29 @@ export function isWebPath(path: string): boolean {
   );
 }
 
-/** Only this much of a page is searched for its title. */
-const SEARCHED_LENGTH = 64 * 1024;
+/** Only the start of a page is parsed, because parse time is quadratic in tags and attributes. */
+const SEARCHED_LENGTH = 16 * 1024;
+const SEARCHED_TAGS = 256;
 const TITLE_LENGTH = 120;
-const OPENING = /<title(?:\s[^>]{0,256})?>/i;
-const CLOSING = /<\/title/i;
-const REFERENCE = /&(?:#(\d{1,7})|#[xX]([0-9a-fA-F]{1,6})|([a-z]{2,4}));/g;
-
-const NAMED_REFERENCES = new Map([
-  ['amp', '&'],
-  ['lt', '<'],
-  ['gt', '>'],
-  ['quot', '"'],
-  ['apos', "'"],
-  ['nbsp', ' '],
-]);
-
-function decodeReference(
-  whole: string,
-  decimal: string | undefined,
-  hexadecimal: string | undefined,
-  name: string | undefined,
-): string {
-  if (name) return NAMED_REFERENCES.get(name) ?? whole;
-  const code = decimal ? Number(decimal) : parseInt(hexadecimal ?? '', 16);
-  return code > 0 && code <= 0x10ffff ? String.fromCodePoint(code) : whole;
-}
 
 /** Text of the first `<title>` of a page; `undefined` without one. */
-export function readTitle(html: string): string | undefined {
-  const head = html.slice(0, SEARCHED_LENGTH);
-  const opening = OPENING.exec(head);
-  if (!opening) return undefined;
-  const rest = head.slice(opening.index + opening[0].length);
-  const closing = CLOSING.exec(rest);
-  if (!closing) return undefined;
-  const text = rest
-    .slice(0, closing.index)
-    .slice(0, TITLE_LENGTH * 8)
-    .replace(REFERENCE, decodeReference)
-    .replace(/\s+/g, ' ')
-    .trim();
-  return asText(detachString(text), TITLE_LENGTH);
+export function readTitle(page: string): string | undefined {
+  const start = page.slice(0, SEARCHED_LENGTH).split('<', SEARCHED_TAGS);
+  let title: DefaultTreeAdapterTypes.Element | undefined;
+  parse(start.join('<'), {
+    sourceCodeLocationInfo: true,
+    treeAdapter: {
+      ...defaultTreeAdapter,
+      onItemPush(item) {
+        if (item.nodeName === 'title' && item.namespaceURI.endsWith('/xhtml'))
+          title ??= item;
+      },
+    },
+  });
+  const text = title?.sourceCodeLocation?.endTag && title.childNodes[0];
+  if (!text || !defaultTreeAdapter.isTextNode(text)) return undefined;
+  const line = text.value.replace(/\s+/g, ' ').trim();
+  return asText(detachString(line.slice(0, TITLE_LENGTH * 8)), TITLE_LENGTH);
 }
 
 /** A web server's response. */

@@ -51,7 +51,7 @@ export class DefaultBackupRepository implements BackupRepository {
   async save(
     backup: NewBackup,
     snapshot: AsyncIterable<Uint8Array>,
-    { signal, length }: { signal?: AbortSignal; length?: number } = {},
+    { signal }: { signal?: AbortSignal } = {},
   ): Promise<BackupManifest> {
     const { files, index, clock, maxBytes } = this.#options;
     signal?.throwIfAborted();
@@ -63,7 +63,7 @@ export class DefaultBackupRepository implements BackupRepository {
     try {
       const received = limit(snapshot, maxBytes, signal);
       const source = isUpload
-        ? limit(unwrapUpload(received, length), maxBytes, signal)
+        ? limit(unwrapUpload(received), maxBytes, signal)
         : received;
       const file = await files.writeSnapshot({ id, app }, source, signal);
       const summary = await inspectSnapshot(

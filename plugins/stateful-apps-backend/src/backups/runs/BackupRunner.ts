@@ -15,10 +15,8 @@ import { AppLookup } from '../../state/AppLookup';
 import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
-import { keptDuringAmbiguity } from './ambiguousSchedule';
 import { StoredRun } from './BackupRuns';
 import { BackupSlot } from './BackupSlots';
-import { BackupStates, setKeyOf } from './BackupStates';
 import { LiveSnapshots } from './LiveSnapshots';
 import { RepairActivity } from './RepairActivity';
 import { RunTracker, StartedRun } from './RunTracker';
@@ -41,7 +39,6 @@ export class BackupRunner implements BackupTaker {
       repository: BackupRepository;
       storeError?: string;
       tracker: RunTracker;
-      states: BackupStates;
       repairs: RepairActivity;
       ownersOf: (record: AppRecord) => Promise<string[]>;
       /** IDs of the backups that running rehearsals read. */
@@ -101,17 +98,12 @@ export class BackupRunner implements BackupTaker {
 
   /** Deletes the backups that retention does not keep and nothing is using. Never throws. */
   async prune(ref: AppRef): Promise<void> {
-    const { apps, states, repository, repairs, rehearsing } = this.options;
+    const { repository, repairs, rehearsing } = this.options;
     try {
       const restoring = (await repairs.running()).flatMap(({ request }) =>
         request.repair === 'restore' ? [request.backup] : [],
       );
-      const state = await states.get(setKeyOf(apps.record(ref)));
-      const keep = [
-        ...restoring,
-        ...(await rehearsing()),
-        ...keptDuringAmbiguity(state, await repository.list(ref)),
-      ];
+      const keep = [...restoring, ...(await rehearsing())];
       await repository.prune(ref, { keep });
     } catch (error) {
       this.options.tracker.warn(ref, 'delete expired backups')(error);

@@ -31,8 +31,6 @@ export interface BackupState {
   notified_at: string | null;
   /** The `since` of the latest drop in keys that the owners were notified of, from `withDelivery`. */
   notified_drop: string | null;
-  /** Since when the backup schedule has been ambiguous. */
-  ambiguous_since: string | null;
   /** When the last scheduled VolumeSnapshot set was started. It names the set. */
   set_started_at: string | null;
   /** The run of that set, until the set is ready or its unready snapshots are gone. */
@@ -49,7 +47,6 @@ const EMPTY: BackupState = {
   notified: null,
   notified_at: null,
   notified_drop: null,
-  ambiguous_since: null,
   set_started_at: null,
   open_set_run_id: null,
 };

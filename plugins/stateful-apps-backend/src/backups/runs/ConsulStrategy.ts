@@ -9,14 +9,9 @@ import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../state/AppStore';
 import { InputsSource } from '../../state/sources';
 import { Rehearsals } from '../rehearsal/Rehearsals';
-import {
-  BackupSettings,
-  nextDueAt,
-  scheduleOf,
-  whyDisabled,
-} from '../settings';
+import { nextDueAt } from '../../lib/schedule';
+import { BackupSettings, scheduleOf, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
-import { noteAmbiguity } from './ambiguousSchedule';
 import { Reading } from './BackupMonitor';
 import { BackupRunner } from './BackupRunner';
 import { StoredRun } from './BackupRuns';
@@ -90,7 +85,6 @@ export class ConsulStrategy implements BackupStrategy {
     const set = setKeyOf(record);
     const schedule = scheduleOf(settings, record.statefulSet);
     const isRunning = record.statefulSet.replicas > 0;
-    await noteAmbiguity(this.options, record, turn.state, schedule);
     let state = await syncDueTime(this.options, set, turn.state, {
       name: 'backup',
       schedule: isRunning ? schedule : undefined,

@@ -1,5 +1,6 @@
 import { Clock, isoTime } from '../../lib/clock';
-import { isActive, nextDueAt, Schedule } from '../settings';
+import { nextDueAt } from '../../lib/schedule';
+import { isActive, Schedule } from '../settings';
 import { BackupState, BackupStates, SetKey } from './BackupStates';
 
 /** A run that starts this soon after its due time keeps the rhythm. */
@@ -13,7 +14,7 @@ export async function syncDueTime(
   task: {
     name: 'backup' | 'rehearsal';
     schedule: Schedule | undefined;
-    /** If set, an interval counts from this time, and without one starts now. */
+    /** If set, the schedule counts from this time. Without one, or after a missed run, it starts now. */
     newestAt?: () => Promise<string | undefined>;
   },
 ): Promise<BackupState> {
@@ -23,7 +24,7 @@ export async function syncDueTime(
   const column = `${name}_schedule` as const;
   if (state[column] === key) return state;
   let dueAt = active ? nextDueAt(active, clock.now()) : null;
-  if (active?.type === 'interval' && newestAt) {
+  if (active && newestAt) {
     const newest = await newestAt();
     const after = newest && nextDueAt(active, Date.parse(newest));
     const now = isoTime(clock);

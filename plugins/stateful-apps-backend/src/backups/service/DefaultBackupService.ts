@@ -36,12 +36,7 @@ import { BackupState, BackupStates, setKeyOf } from '../runs/BackupStates';
 import { ConsulStatus } from '../runs/ConsulStatus';
 import { LiveSnapshots } from '../runs/LiveSnapshots';
 import { isOfSet, RepairActivity, replacesData } from '../runs/RepairActivity';
-import {
-  BackupSettings,
-  describeAmbiguity,
-  isActive,
-  scheduleOf,
-} from '../settings';
+import { BackupSettings, isActive, scheduleOf } from '../settings';
 import { BackupAccess } from './BackupAccess';
 import {
   BackupCall,
@@ -111,12 +106,8 @@ export class DefaultBackupService implements BackupService {
     const state = await states.get(setKeyOf(record));
     const inputs = this.options.inputs.inputsOf(ref);
     const own = backups.filter(({ isForeign }) => !isForeign);
-    const ambiguity = describeAmbiguity(
-      scheduleOf(settings, record.statefulSet),
-    );
     return {
       ...listed,
-      warnings: listed.warnings.concat(ambiguity ?? []),
       status: await status.statusOf(record, state, backups),
       schedule: this.#scheduleView(record, state),
       recovery: inputs && recoveryOffer(inputs, record.assessed.verdict, own),
@@ -186,7 +177,7 @@ export class DefaultBackupService implements BackupService {
         consul: {},
       },
       bytes,
-      { signal: call.signal, length },
+      { signal: call.signal },
     );
     await runner.prune(ref);
     return backup;

@@ -2,7 +2,6 @@ import { InputError } from '@backstage/errors';
 import { pipeline, Transform } from 'node:stream';
 import { constants, createGunzip, createGzip, gunzipSync } from 'node:zlib';
 import { explain, InvalidSnapshotError } from '../snapshot/archive';
-import { identifyFile, textOf } from './identifyFile';
 
 /** Enough to identify a file, and little enough to unpack in one call. */
 const HEAD_BYTES = 4096;
@@ -13,13 +12,9 @@ type Bytes = AsyncIterable<Uint8Array>;
  * The snapshot in an uploaded file. It undoes one layer that tools add or
  * remove without loss: a browser's gunzip, a script's second gzip, or Base64.
  *
- * @param length - Of the file, if known.
- * @throws InvalidSnapshotError that says what any other file is, after its first bytes.
+ * @throws InvalidSnapshotError for any other file, after its first bytes.
  */
-export async function* unwrapUpload(
-  file: Bytes,
-  length?: number,
-): AsyncGenerator<Uint8Array> {
+export async function* unwrapUpload(file: Bytes): AsyncGenerator<Uint8Array> {
   const iterator = file[Symbol.asyncIterator]();
   try {
     let start = Buffer.alloc(0);
@@ -32,7 +27,7 @@ export async function* unwrapUpload(
       yield start;
       yield* { [Symbol.asyncIterator]: () => iterator };
     })();
-    yield* unwrap(whole, start.subarray(0, HEAD_BYTES), length);
+    yield* unwrap(whole, start.subarray(0, HEAD_BYTES));
   } finally {
     iterator.return?.().catch(() => {});
   }
@@ -44,17 +39,15 @@ export function explainRefusal(error: InvalidSnapshotError): InputError {
   return new InputError(`${message} ${fix}`);
 }
 
-function unwrap(file: Bytes, head: Buffer, length?: number): Bytes {
+function unwrap(file: Bytes, head: Buffer): Bytes {
   if (isTar(head)) return through(file, createGzip({ level: 1 }));
-  if (textOf(head)?.startsWith('H4sI')) return decodeBase64(file);
-  if (!isGzip(head)) throw identifyFile(head, length);
-
-  const inner = unpackStart(head);
-  if (isGzip(inner)) return through(file, createGunzip());
-  // Too little to judge means a damaged snapshot, which the verification explains.
-  const isCut = inner.length < 512 && textOf(inner) === undefined;
-  if (inner.length === 0 || isCut || isTar(inner)) return file;
-  throw identifyFile(inner);
+  if (head.toString().trimStart().startsWith('H4sI')) return decodeBase64(file);
+  if (isGzip(head))
+    return isGzip(unpackStart(head)) ? through(file, createGunzip()) : file;
+  throw new InvalidSnapshotError(
+    head.length === 0 ? 'it is empty' : 'it is not a gzip file',
+    'Upload a file from `consul snapshot save`, and copy it out of a pod with `kubectl cp`. Decrypt a .snap.age file first, with `age -d`.',
+  );
 }
 
 function isGzip(head: Buffer): boolean {
@@ -86,7 +79,7 @@ async function* through(file: Bytes, zlib: Transform): Bytes {
   }
 }
 
-/** Skips line breaks, a byte order mark and the zeros of UTF-16. The gzip checksum detects any other damage. */
+/** Skips line breaks. The gzip checksum detects any other damage. */
 async function* decodeBase64(file: Bytes): Bytes {
   let rest = '';
   for await (const chunk of file) {

@@ -30,8 +30,6 @@ const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
 const concat = (...parts) => Buffer.concat(parts.map(it => Buffer.from(it)));
 const withState = async (state, meta?) =>
   gzipSync(await tarOf(snapshotFiles(state, meta)));
-const bolt = (size: number) =>
-  Buffer.alloc(size).fill(latin1('\xed\xda\x0c\xed'), 16, 20);
 const EXPORT = '[\n\t{\n\t\t"key": "a",\n\t\t"value": "c2VjcmV0"\n\t}\n]';
 
 let harness: StorageHarness;
@@ -43,7 +41,6 @@ const upload = async (file, chunkBytes = 1001) => {
   return backend.repository.save(
     { ...NEW_BACKUP, trigger: 'upload' },
     streamOf(bytes, chunkBytes),
-    { length: bytes.length },
   );
 };
 
@@ -63,7 +60,7 @@ describe('an upload', () => {
     ['gunzipped', () => gunzipSync(snapshot)],
     ['gzipped again', () => gzipSync(snapshot)],
     ['in Base64', () => `${base64()}\n`],
-    ["in Base64 from PowerShell's >", () => utf16(base64())],
+    ['in Base64 with a byte order mark', () => `\ufeff${base64()}`],
   ])('is stored as a snapshot if it is %s', async (_, make) => {
     const stored = await buffer(backend.repository.read(await upload(make())));
     expect(gunzipSync(stored).equals(gunzipSync(snapshot))).toBe(true);
@@ -85,41 +82,28 @@ describe('an upload', () => {
   });
 
   it.each([
-    [/consul kv export.*consul kv import/, () => EXPORT],
-    [/consul kv export/, () => utf16(EXPORT)],
-    [/consul kv export/, () => gzipSync(EXPORT)],
+    [/it is empty/, () => ''],
+    [/not a gzip file.*consul snapshot save/, () => EXPORT],
+    [/not a gzip file/, () => utf16(base64())],
+    [/tar archive is corrupt/, () => gzipSync(EXPORT)],
     [
-      /encrypted with age.*age -d/,
+      /not a gzip file.*age -d/,
       async () => {
         const encrypter = new Encrypter();
         encrypter.addRecipient(await identityToRecipient(testKey(1)));
         return encrypter.encrypt(snapshot);
       },
     ],
-    [/raft\.db.*whole data directory/, () => bolt(32_768)],
-    [/etcd snapshot.*etcdutl/, () => bolt(32_768 + 32)],
-    [/ZIP archive\. Unpack/, () => concat('PK\x03\x04', snapshot)],
-    [/UTF-16.*kubectl cp/, () => utf16(snapshot.toString('latin1'))],
-    [/converted to text/, () => snapshot.toString()],
+    [/not a gzip file.*kubectl cp/, () => snapshot.toString()],
     [
       /without -t/,
       () => latin1(snapshot.toString('latin1').replaceAll('\n', '\r\n')),
     ],
-    [/text precedes/, () => concat('HTTP/1.1 200 OK\r\n\r\n', snapshot)],
     [/data follows.*stdout/, () => concat(snapshot, 'Saved and verified')],
     [/truncated after 9000 bytes\. Copy/, () => snapshot.subarray(0, 9000)],
     [/truncated after 30 bytes/, () => snapshot.subarray(0, 30)],
     [/truncated/, () => gzipSync(snapshot).subarray(0, 9000)],
-    [/HTML/, () => '\ufeff\n<!doctype html><title>Sign in</title>'],
-    [/error message/, () => '{"error":{"name":"AuthenticationError"}}'],
-    [/error message/, () => 'Permission denied: anonymous token'],
-    [
-      /message that `consul snapshot save` prints/,
-      () => 'Saved and verified snapshot to index 9\n',
-    ],
-    [/manifest of a backup/, () => '{"format":1,"setUid":"a"}'],
-    [/age key file/, () => testKey(1)],
-    [/state\.bin of a snapshot/, () => STATE],
+    [/not a gzip file/, () => testKey(1)],
     [/entry "a\.snap".*extract/, () => tarOf([['a.snap', snapshot]])],
     [
       /Vault's/,

@@ -105,7 +105,8 @@ it.each([
   ['6h', async () => ({}), ['pass']],
   ['@daily', async () => ({}), ['pass']],
   ['6h', async () => ({ problem: 'Backups are disabled.' }), ['warning']],
-  ['0 0 30 2 *', async () => ({}), ['warning']],
+  ['0 0 30 2 *', async () => ({}), ['refusal']],
+  ['0 24 * * *', async () => ({}), ['refusal']],
   [
     '6h',
     () => Promise.reject(new GatewayError('timeout', 'Late.')),

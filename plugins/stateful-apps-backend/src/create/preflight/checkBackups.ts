@@ -1,10 +1,7 @@
 import { CreateAppRequest } from '@stateful-apps/backstage-plugin-common';
-import {
-  parseBackupSchedule,
-  PreflightFacts,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { PreflightFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
-import { CronTime } from 'cron';
+import { parseSchedule } from '../../lib/schedule';
 import { CreateSettings } from '../settings';
 import { clusterErrorMessage } from './clusterReads';
 
@@ -18,13 +15,9 @@ export async function checkBackups(
   { ref, options }: CreateAppRequest,
 ): Promise<PreflightFacts['backups']> {
   if (options.kind !== 'consul' || !options.backupSchedule) return undefined;
-  const schedule = parseBackupSchedule(options.backupSchedule);
-  if (schedule.type === 'cron' && !isEverDue(schedule.expression)) {
-    return {
-      state: 'blocked',
-      message: `The cron expression "${schedule.expression}" matches no date. Its fields are minute, hour, day of month, month and day of week.`,
-    };
-  }
+  const schedule = parseSchedule(options.backupSchedule);
+  if (schedule.type === 'invalid')
+    return { state: 'invalid', message: schedule.error };
   if (schedule.type === 'off') return undefined;
   if (settings.backupStoreError) {
     return { state: 'blocked', message: settings.backupStoreError };
@@ -34,21 +27,8 @@ export async function checkBackups(
     const { problem } = await gateway.checkBackups(ref, { tls, acls, signal });
     return problem
       ? { state: 'blocked', message: problem }
-      : {
-          state: 'ready',
-          ...('warning' in schedule && { warning: schedule.warning }),
-        };
+      : { state: 'ready' };
   } catch (error) {
     return { state: 'unknown', message: clusterErrorMessage(error) };
-  }
-}
-
-/** The input check accepts any five fields, also 30 February or minute 61. */
-function isEverDue(expression: string): boolean {
-  try {
-    new CronTime(expression, 'UTC').sendAt();
-    return true;
-  } catch {
-    return false;
   }
 }

@@ -9,8 +9,8 @@ import {
   SnapshotState,
   whyNotWritable,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import chunk from 'lodash/chunk';
 import { digestSnapshot } from '../../backups/snapshot/contents';
-import { chunk } from '../../lib/chunk';
 import { ActionContext } from '../actions/ActionContext';
 import {
   digestLive,

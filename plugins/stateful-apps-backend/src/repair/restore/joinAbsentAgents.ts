@@ -4,8 +4,8 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { CatalogEntry } from '@stateful-apps/backstage-plugin-common/internal';
+import chunk from 'lodash/chunk';
 import { isIP, isIPv6 } from 'node:net';
-import { chunk } from '../../lib/chunk';
 import { ActionContext } from '../actions/ActionContext';
 import { readPod } from '../actions/pods';
 import { pickServer } from './backupSource';

@@ -8,7 +8,7 @@ import {
   Leftovers,
   NodesAndMembers,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { chunk } from '../../lib/chunk';
+import chunk from 'lodash/chunk';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';

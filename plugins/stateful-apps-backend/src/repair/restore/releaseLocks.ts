@@ -1,4 +1,4 @@
-import { chunk } from '../../lib/chunk';
+import chunk from 'lodash/chunk';
 import { ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';
 import { leftToOperator, openBackup, runInLeader } from './backupSource';

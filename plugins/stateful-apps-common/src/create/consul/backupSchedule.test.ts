@@ -37,8 +37,7 @@ describe('the backupSchedule of a new Consul cluster', () => {
 
   it.each([
     ['sometimes', /^backupSchedule: "sometimes" is not a schedule/],
-    ['back it up every night', /"back" is not a valid minute \(0 to 59\)/],
-    ['0 24 * * *', /"24" is not a valid hour \(0 to 23\)/],
+    ['back it up every night', /is not a schedule/],
     ['10s', /^backupSchedule: The shortest interval/],
     ['1'.repeat(1000), /^backupSchedule: The schedule is longer/],
   ])('refuses an invalid schedule (%#)', (backupSchedule, message) => {

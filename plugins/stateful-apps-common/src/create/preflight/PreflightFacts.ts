@@ -157,12 +157,8 @@ export interface PreflightFacts {
   admission?: AdmissionFacts;
   /** Whether the requested backup schedule could run. Absent if none is requested. */
   backups?:
-    | {
-        state: 'ready';
-        /** Why the schedule is ambiguous. */
-        warning?: string;
-      }
-    | { state: 'blocked' | 'unknown'; message: string };
+    | { state: 'ready' }
+    | { state: 'invalid' | 'blocked' | 'unknown'; message: string };
   /**
    * Why the gateway would have no ACL token for the app: `useAppSecrets` is
    * disabled, or the app's `entry` in the config has no token.

@@ -16,14 +16,19 @@ import { storageFindings } from './storage';
 
 const check = 'backups';
 
-/** Whether the requested backup schedule could run. The app works without it, so this never refuses. */
+/** Whether the requested backup schedule could run. The app works without it, so only a mistake in the schedule refuses. */
 function backupFindings({ backups }: PreflightFacts): PreflightFinding[] {
   switch (backups?.state) {
+    case 'invalid':
+      return [
+        {
+          check,
+          level: 'refusal',
+          sentence: backups.message,
+          next: 'Correct backupSchedule.',
+        },
+      ];
     case 'ready':
-      if (backups.warning) {
-        const sentence = `The backup schedule ${backups.warning}`;
-        return [{ check, level: 'warning', sentence }];
-      }
       return [
         {
           check,

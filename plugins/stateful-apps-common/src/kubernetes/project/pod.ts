@@ -78,9 +78,12 @@ function projectDoNotDisrupt(
   const value = asRecord(annotations)?.['karpenter.sh/do-not-disrupt'];
   if (value === 'true') return { isDoNotDisrupt: true };
   if (typeof value !== 'string' || !GO_DURATION.test(value)) return {};
-  const end =
-    Date.parse(asTimestamp(status?.startTime) ?? '') +
-    (parseDuration(value)?.ms ?? NaN);
+  const end = value
+    .split(/(?<=[a-z])(?=\d)/)
+    .reduce(
+      (time, term) => time + (parseDuration(term) ?? NaN),
+      Date.parse(asTimestamp(status?.startTime) ?? ''),
+    );
   return end
     ? { doNotDisruptUntil: wholeSeconds(new Date(end).toISOString()) }
     : {};

@@ -56,6 +56,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsScheduleDialog' },
 );
 
+/** Only the backend checks the values of a cron expression. */
+const isMistake = (error: Error): boolean =>
+  (error as { statusCode?: number }).statusCode === 400;
+
 /** What a schedule would do or what is missing, and the command if Backstage cannot save it. */
 function useSchedulePlan(
   app: App,
@@ -99,7 +103,7 @@ function useSchedulePlan(
         </Alert>
       ))}
       {off && <Alert severity="info">{visibleText(off)}</Alert>}
-      {off && (plan || answer.error) && (
+      {off && (plan || (answer.error && !isMistake(answer.error))) && (
         <CopyBlock
           title={t(
             problems.length > 0
@@ -209,7 +213,11 @@ export function ScheduleDialog(props: { app: App; onClose: () => void }) {
           {t('repair.schedule.open')}
         </Typography>
         <Typography variant="body2" color="textSecondary">
-          {`${app.cluster}/${app.namespace}/${app.name}`}
+          {t('board.subtitle', {
+            cluster: app.cluster,
+            namespace: app.namespace,
+            name: app.name,
+          })}
         </Typography>
       </DialogTitle>
       <DialogContent dividers className={classes.content}>

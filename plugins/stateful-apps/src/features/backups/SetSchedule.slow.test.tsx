@@ -85,4 +85,17 @@ describe('setting a schedule', () => {
     await screen.findByText('Not enabled.');
     expect(save()).toBeDisabled();
   });
+
+  it('shows no command for a cron expression that the backend refuses', async () => {
+    const backend = await open((_, it) => {
+      it.repairs = { repairs: [], off: 'Repairs are disabled.' };
+    });
+    await screen.findByText(/annotate statefulset/);
+    backend.failure = { status: 400, name: 'InputError', message: 'No date.' };
+    await user.click(screen.getByLabelText('Custom'));
+    await user.click(screen.getByLabelText(/^Interval/));
+    await user.paste('0 24 * * *');
+    await screen.findByText(/No date/);
+    expect(screen.queryByText(/annotate statefulset/)).toBeNull();
+  });
 });

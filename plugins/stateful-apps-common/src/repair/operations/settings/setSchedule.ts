@@ -34,10 +34,13 @@ function findMissing(context: AssessContext): string[] {
     return [
       `The pods of ${set.name} write to no PVC, and only PVCs can have snapshots.`,
     ];
+  const lack = snapshotsView(context)?.unavailable;
   return [
     inputs.snapshotSchedule?.disabled,
     inputs.snapshots
-      ? snapshotsView(context)?.unavailable
+      ? (inputs.snapshots.unreadable ??
+        (lack &&
+          `${lack} Ask a cluster administrator for storage with snapshots.`))
       : 'The VolumeSnapshots have not been read yet.',
   ].flatMap(it => it ?? []);
 }
@@ -46,7 +49,7 @@ function snapshotLimits(
   context: AssessContext,
   schedule: BackupSchedule,
 ): string[] {
-  const { isSplit, offClaims } = appData(context);
+  const { isSplit, offClaims, isInMemory } = appData(context);
   const diesWithNamespace = replicaClaims(context, replicasOf(context)).some(
     ({ claim }) =>
       !claim ||
@@ -54,7 +57,7 @@ function snapshotLimits(
   );
   const isFrequent =
     schedule.type === 'cron'
-      ? !/^\d+ /.test(schedule.expression)
+      ? !/^(@|\d+ )/.test(schedule.expression)
       : schedule.type === 'interval' && schedule.ms < HOUR_MS;
   return [
     `Snapshots stay in this cluster, and some storage loses them with their volume.${
@@ -66,6 +69,8 @@ function snapshotLimits(
       "A replica's PVCs are saved at different moments. A database that spans them, such as PostgreSQL with a separate WAL volume, may not recover from those snapshots.",
     offClaims.length > 0 &&
       `${offClaims[0].name} is on no PVC, so snapshots do not save it.`,
+    isInMemory &&
+      'The app saves nothing to disk, so snapshots do not have its data.',
     isFrequent && 'Snapshots are taken at most once an hour.',
   ].flatMap(it => it || []);
 }
@@ -89,13 +94,8 @@ function planSetSchedule(
     : `${set.name} gets ${what} on the schedule "${schedule}".`;
   return {
     guards: [],
-    why: before ? `${outcome} Its schedule is now "${before}".` : outcome,
-    notes: isOff
-      ? []
-      : [
-          ...(parsed.warning ? [parsed.warning] : []),
-          ...(isConsul ? [] : snapshotLimits(context, parsed)),
-        ],
+    why: before ? `${outcome} Its current schedule is "${before}".` : outcome,
+    notes: isOff || isConsul ? [] : snapshotLimits(context, parsed),
     untouched: ['all other settings of the StatefulSet, its pods and its PVCs'],
     steps: () => [
       {
