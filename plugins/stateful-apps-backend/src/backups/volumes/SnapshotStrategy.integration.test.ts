@@ -120,6 +120,37 @@ it.each(Object.keys(LACKS))(
   },
 );
 
+it('alerts nobody under the default schedule if unreadable storage never takes a snapshot', async () => {
+  rig = await ScheduleRig.start({ enabled: true, schedule: '1h' });
+  const app = rig.addApp();
+  delete app.objects.snapshots!.classes;
+  app.driver = 'never-cuts';
+  await rig.repeat(8, 21 * MINUTE);
+  expect(rig.protectionOf(app)).toMatchObject({
+    state: 'unprotected',
+    reason: expect.stringContaining('was not taken'),
+  });
+  expect(titles()).toEqual([]);
+  app.driver = 'works';
+  await rig.repeat(5, 21 * MINUTE);
+  expect(rig.protectionOf(app).state).toBe('protected');
+});
+
+it('fails the default schedule once another workload mounts a PVC that it saved', async () => {
+  rig = await ScheduleRig.start({ enabled: true, schedule: '1h' });
+  const app = rig.addApp();
+  const { statefulSet } = app.objects;
+  statefulSet.claimTemplates = [];
+  statefulSet.templateVolumes = [
+    { name: 'www', source: 'persistentVolumeClaim', claimName: CLAIMS[0] },
+  ];
+  await rig.pass(0);
+  expect(rig.protectionOf(app).state).toBe('protected');
+  app.otherUsers = [{ pod: 'report', claim: CLAIMS[0] }];
+  await rig.repeat(2, HOUR);
+  expect(rig.protectionOf(app).state).toBe('failing');
+});
+
 it('protects an app no longer once the default schedule skips it', async () => {
   rig = await ScheduleRig.start({ enabled: true, schedule: '1h' });
   const [whole, partly] = [rig.addApp(), rig.addApp()];

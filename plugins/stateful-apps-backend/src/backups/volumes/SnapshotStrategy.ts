@@ -45,7 +45,6 @@ interface Seen extends Omit<ScheduledSetPlan, 'action'> {
   /** Whether its watches are current. */
   isKnown: boolean;
   isLoading: boolean;
-  hasClasses: boolean;
   /** Whether the default schedule can save nothing. */
   isSkipped: boolean;
   /** When the newest complete set was taken. */
@@ -145,13 +144,16 @@ export class SnapshotStrategy implements BackupStrategy {
       return { known: {}, alert: state.notified ? alert : undefined };
     }
     if (!seen || seen.isLoading) return { known: {} };
-    const { lastAt, unsupported, isSkipped } = seen;
-    if (isSkipped) {
+    const { lastAt, unsupported, isSkipped, isUnchecked } = seen;
+    const error = state.last_error ?? undefined;
+    const hasNeverWorked =
+      schedule.source === 'config' && isUnchecked && error && !lastAt;
+    if (isSkipped || hasNeverWorked) {
       // Its earlier sets only get older, so they are no evidence.
       const status = { state: 'none' } as const;
-      return { known: { status, unsupported }, alert: { status, noun: NOUN } };
+      const known = { status, unsupported: unsupported ?? error };
+      return { known, alert: { status, noun: NOUN } };
     }
-    const error = state.last_error ?? undefined;
     const dueAt = this.#awaitedAt(state, seen, schedule);
     const status = backupStatusOf({
       lastAt,
@@ -199,7 +201,7 @@ export class SnapshotStrategy implements BackupStrategy {
     const earliest = this.#earliestStart(state, seen);
     const waited = clock.now() - Math.max(Date.parse(dueAt!), earliest);
     if (waited < (seen.mayPass ? SETTLING_MS : 0)) return;
-    if (!seen.hasClasses && clock.elapsed() - seen.firstAt < CLASSES_MS) return;
+    if (seen.isUnchecked && clock.elapsed() - seen.firstAt < CLASSES_MS) return;
     await turn.attempt('schedule', `due:${dueAt}:${last}`, claim =>
       tracker.attempt(
         turn.record,
@@ -275,8 +277,8 @@ export class SnapshotStrategy implements BackupStrategy {
     };
     // A broken watch shows no snapshots, and says nothing about the storage.
     if (last && !seen.isKnown && seen.mayPass) {
-      const { lastAt, isSkipped, unsupported } = last;
-      Object.assign(seen, { lastAt, isSkipped, unsupported });
+      const { lastAt, isSkipped, isUnchecked, unsupported } = last;
+      Object.assign(seen, { lastAt, isSkipped, isUnchecked, unsupported });
     }
     seen.isLoading &&= readAt - seen.firstAt < SETTLING_MS;
     this.#seen.set(key, seen);
@@ -297,7 +299,6 @@ export class SnapshotStrategy implements BackupStrategy {
       isKnown,
       // A probe may still show that the app is Consul.
       isLoading: Boolean(inputs.isProbePending || (!isKnown && plan.mayPass)),
-      hasClasses: !action || inputs.snapshots?.classes !== undefined,
       isSkipped: !action && !plan.error,
       lastAt: sets.find(it => it.isComplete)?.snapshots[0].takenAt,
       startedAt: sets[0]?.at ?? 0,

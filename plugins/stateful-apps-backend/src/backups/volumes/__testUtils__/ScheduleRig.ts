@@ -198,7 +198,12 @@ export class ScheduleRig {
       inputs: {
         inputsOf: ref => this.#inputsOf(this.#appOf(ref), { statuses, store }),
       },
-      volumeFacts: { addTo: async inputs => inputs },
+      volumeFacts: {
+        addTo: async inputs => ({
+          ...inputs,
+          claimUsers: this.#appOf(inputs.ref).otherUsers,
+        }),
+      },
       fleet: { clusters: () => new Map([['one', cluster as any]]) },
       repairGateway: {
         run: ({ pod }) =>

@@ -22,6 +22,8 @@ export class SimulatedApp {
   driver: Driver = 'works';
   /** The source of the running restore. */
   restoring?: string;
+  /** The other pods that mount a PVC, which only a run finds. */
+  otherUsers: Array<{ pod: string; claim: string }> = [];
   /** Since when the second replica has had no page. */
   pageLostAt = NaN;
   /** The UID of the PVC that each snapshot was taken from, by the snapshot's UID. */

@@ -31,6 +31,8 @@ export interface ScheduledSetPlan {
   unsupported?: string;
   /** Whether a PVC that it saves is missing from the newest scheduled set. */
   hasNewClaim?: boolean;
+  /** Whether a volume or the classes are unread, so that only a run shows if the storage takes snapshots. */
+  isUnchecked?: boolean;
 }
 
 /** Why a PVC gets no snapshot. */
@@ -117,6 +119,7 @@ export function planScheduledSet(
     hasNewClaim: claims.some(
       it => !saved.has(it.claim.uid) && !mayBeShared(it),
     ),
+    isUnchecked: claims.some(it => !snapshotClassFor(context, it.claim).found),
     action: snapshotAction(context, claims, name, claim => ({
       [SNAPSHOT_KEYS.trigger]: 'schedule',
       [SNAPSHOT_KEYS.installation]: installation,
