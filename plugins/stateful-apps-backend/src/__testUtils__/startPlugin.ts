@@ -11,6 +11,10 @@ import {
   startTestBackend,
 } from '@backstage/backend-test-utils';
 import { JsonObject } from '@backstage/types';
+import {
+  CatalogService,
+  catalogServiceRef,
+} from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
@@ -37,6 +41,8 @@ export async function startPlugin(options: {
   config?: JsonObject;
   clock?: Clock;
   entities?: Entity[];
+  /** Replaces the catalog of `entities`. */
+  catalog?: CatalogService;
   permissions?: ServiceMock<PermissionsService>;
   auditor?: ServiceMock<AuditorService>;
   /** Further features to install. */
@@ -63,7 +69,13 @@ export async function startPlugin(options: {
         deps: {},
         factory: () => clock,
       }),
-      catalogServiceMock.factory({ entities: options.entities ?? [] }),
+      createServiceFactory({
+        service: catalogServiceRef,
+        deps: {},
+        factory: () =>
+          options.catalog ??
+          catalogServiceMock({ entities: options.entities ?? [] }),
+      }),
       ...(config
         ? [mockServices.rootConfig.factory({ data: withPolicyOnly(config) })]
         : []),

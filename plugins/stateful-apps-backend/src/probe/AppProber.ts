@@ -28,6 +28,12 @@ const FAST_PROBE_DURATION_MS = 20_000;
 const LATENCIES_PER_PROBE = 5;
 const MAX_BACKOFF_MS = 30_000;
 
+/**
+ * Apps start their schedules on this grid, so that their probes share gateway
+ * requests. The turns of three or five servers stay on it.
+ */
+const GRID_MS = 1_000 / 3;
+
 /** A timer can fire slightly before it is due. */
 const TIMER_SLACK_MS = 10;
 
@@ -86,7 +92,7 @@ export class AppProber {
     this.#tools = tools;
     this.#limiter = limiter;
     this.#depth = new ProbeDepth(tools.clock, stringifyAppRef(ref));
-    this.#since = tools.clock.elapsed();
+    this.#since = Math.floor(tools.clock.elapsed() / GRID_MS) * GRID_MS;
   }
 
   setTargets(targets: ProbeTarget[]): void {

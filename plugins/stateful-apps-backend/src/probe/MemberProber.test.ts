@@ -93,6 +93,20 @@ describe('MemberProber', () => {
     expect(await count(120_000)).toEqual({ 'consul-0': 2, 'consul-1': 2 });
   });
 
+  it('probes apps that started at nearly the same time together', async () => {
+    const other = { ...REF, namespace: 'other' };
+    await clock.advance(200);
+    prober.setTargets(other, [{ ...target(0), ref: other }]);
+    await clock.advance(6_000);
+    const times: number[] = [];
+    ask = async it => {
+      times.push(clock.elapsed());
+      return answer(it);
+    };
+    await clock.advance(5_000);
+    expect(times).toEqual([10_000, 10_000]);
+  });
+
   it('probes immediately when an app gets a viewer', async () => {
     prober.setHealthy(REF, true);
     await clock.advance(20_000);

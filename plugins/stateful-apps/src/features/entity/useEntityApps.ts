@@ -7,8 +7,8 @@ import { listKnownApps } from '../../hooks/listKnownApps';
 import { LiveSource, sendTimeOf } from '../../live/LiveSource';
 import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
+import { ENTITY_APPS_POLL_MS } from '../../live/pollIntervals';
 
-const POLL_MS = 10_000;
 /** Of several apps, only the open one has a stream. */
 const SEVERAL_POLL_MS = 3_000;
 
@@ -29,11 +29,11 @@ function entitySource(
   api: StatefulAppsApi,
   entityRef: string,
 ): LiveSource<AppListView, never> {
-  let pollMs = POLL_MS;
+  let pollMs = ENTITY_APPS_POLL_MS;
   return {
     load: async signal => {
       const data = await listKnownApps(api, { entityRef }, signal);
-      pollMs = data.items.length > 1 ? SEVERAL_POLL_MS : POLL_MS;
+      pollMs = data.items.length > 1 ? SEVERAL_POLL_MS : ENTITY_APPS_POLL_MS;
       return { data, revision: data.revision, ...sendTimeOf(data) };
     },
     get pollMs() {

@@ -11,6 +11,7 @@ import {
 } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
+import { QUIET_LANES_POLL_MS } from '../../live/pollIntervals';
 import {
   indexAfterKey,
   TimeAxis,
@@ -97,8 +98,13 @@ const Items = memo(
 /** State and leadership over time, one lane per replica. `compact` shows only the most eventful replicas. */
 export function HistoryLanes(props: { view: AppView; compact?: boolean }) {
   const t = useText();
+  const isQuiet = props.compact && props.view.verdict.state === 'healthy';
   return (
-    <TrendsSection view={props.view} title={t('history.title')}>
+    <TrendsSection
+      view={props.view}
+      title={t('history.title')}
+      minPollMs={isQuiet ? QUIET_LANES_POLL_MS : undefined}
+    >
       {trends => <Lanes {...props} trends={trends} />}
     </TrendsSection>
   );

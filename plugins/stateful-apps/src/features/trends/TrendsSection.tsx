@@ -55,6 +55,8 @@ interface Props {
   view: AppView;
   title: string;
   description?: string;
+  /** Polls no more often than this. */
+  minPollMs?: number;
   children: (trends: TrendsView) => ReactNode;
 }
 
@@ -64,7 +66,8 @@ export function TrendsSection(props: Props) {
   return api.getTrends ? <SupportedSection {...props} /> : null;
 }
 
-function SupportedSection({ view, title, description, children }: Props) {
+function SupportedSection(props: Props) {
+  const { view, title, description, minPollMs = 0, children } = props;
   const classes = useStyles();
   const t = useText();
   const [search, setSearch] = useSearchParams();
@@ -75,9 +78,12 @@ function SupportedSection({ view, title, description, children }: Props) {
     [range],
   );
   // The 1 h range is fine enough to show a change at once.
-  const mark = range === '1h' ? `${view.timeline} ${view.backup?.lastAt}` : '';
+  const mark =
+    range === '1h'
+      ? [view.timeline, view.backup?.lastAt, view.verdict.state].join()
+      : '';
   const answer = useAppQuery(view.ref, mark, load);
-  usePoll(answer.retry, POLL_MS[range]);
+  usePoll(answer.retry, Math.max(POLL_MS[range], minPollMs));
 
   function select(next: TrendRange | null) {
     if (!next) return;
