@@ -1,4 +1,5 @@
 import { NO_SNAPSHOT_CRDS } from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { HOUR, MINUTE, ScheduleRig } from './__testUtils__/ScheduleRig';
 import { CLAIMS, Driver, SimulatedApp } from './__testUtils__/SimulatedApp';
 
@@ -75,6 +76,21 @@ it.each<[Driver, string]>([
     await rig.repeat(7, 21 * MINUTE);
     expect(titles()).toEqual([FAILED, RESOLVED]);
     expect(setsOf(app)).toHaveLength(1);
+  },
+);
+
+it.each(['request', 'response'])(
+  'completes a set despite a lost %s',
+  async lost => {
+    rig = await ScheduleRig.start();
+    const app = rig.addApp('1d');
+    jest.spyOn(app, 'create').mockImplementationOnce(manifest => {
+      if (lost === 'response') app.create(manifest);
+      throw new GatewayError('gateway-missing', 'read ECONNRESET');
+    });
+    await rig.pass(0);
+    expect(app.snapshots).toHaveLength(2);
+    expect(rig.protectionOf(app).state).toBe('protected');
   },
 );
 

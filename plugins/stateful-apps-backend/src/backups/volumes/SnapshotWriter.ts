@@ -13,7 +13,11 @@ import {
   unusedSnapshots,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import {
+  GatewayError,
+  GatewayErrorReason,
+  RepairGateway,
+} from '@stateful-apps/backstage-plugin-node';
 import { flushWrites } from '../../pods/flushWrites';
 import { PlanInputs } from '../../state/PlanInputs';
 import { InputsSource } from '../../state/sources';
@@ -23,6 +27,14 @@ import { BackupState, BackupStates } from '../runs/BackupStates';
 import { isOfSet, RepairActivity } from '../runs/RepairActivity';
 import { isActive, scheduleOf } from '../settings';
 import { SnapshotSettings } from './settings';
+
+/** The next run is an hour away, so a request that fails like this is sent once more. */
+const TRANSIENT: readonly GatewayErrorReason[] = [
+  'gateway-missing',
+  'unreachable',
+  'timeout',
+  'server-error',
+];
 
 /** Creates and deletes the VolumeSnapshots of schedules. */
 export class SnapshotWriter {
@@ -85,13 +97,13 @@ export class SnapshotWriter {
     const errors = error ? [error] : [];
     for (const manifest of action.manifests) {
       const { name } = manifest.metadata;
-      await gateway
-        .createObject(snapshotRef(ref, name), manifest, { signal })
-        .catch(cause =>
-          errors.push(
-            `Could not create VolumeSnapshot ${name}: ${toError(cause).message}`,
-          ),
-        );
+      const create = () =>
+        gateway.createObject(snapshotRef(ref, name), manifest, { signal });
+      await createWithRetry(create).catch(cause =>
+        errors.push(
+          `Could not create VolumeSnapshot ${name}: ${toError(cause).message}`,
+        ),
+      );
     }
     if (errors.length > 0) throw new Error(errors.join(' '));
     return scheduledSetName(startedAt);
@@ -187,6 +199,19 @@ export class SnapshotWriter {
     const inputs = this.options.inputs.inputsOf(ref);
     if (inputs && appUidOf(inputs.statefulSet) === setUid) return inputs;
     throw new Error('The StatefulSet was deleted or recreated meanwhile.');
+  }
+}
+
+async function createWithRetry(create: () => Promise<unknown>): Promise<void> {
+  try {
+    await create();
+  } catch (error) {
+    if (!(error instanceof GatewayError && TRANSIENT.includes(error.reason)))
+      throw error;
+    await create().catch(again => {
+      // A conflict shows that the first request arrived.
+      if (again.reason !== 'conflict') throw again;
+    });
   }
 }
 

@@ -9,6 +9,7 @@ import {
   loadFixture,
   withSnapshots,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../../../lib/clock';
 
 export const CLAIMS = ['www-web-0', 'www-web-1'];
@@ -136,7 +137,7 @@ export class SimulatedApp {
     )
       throw new Error('exceeded quota');
     if (this.snapshots.some(it => it.name === manifest.metadata.name))
-      throw new Error('already exists');
+      throw new GatewayError('conflict', 'already exists');
     const uid = this.#newUid();
     const now = isoTime(this.clock);
     this.sources.set(uid, this.claim(claim)?.uid);
