@@ -22,12 +22,16 @@ const REPOSITORY = {
 };
 
 /** The options of the README's `connect` command, with these tests' names. */
-async function readmeOptions(namespaces: string[]): Promise<string[]> {
-  const readme = await readFile(join(checkout, 'README.md'), 'utf8');
+async function readmeOptions(
+  code: string,
+  namespaces: string[],
+): Promise<string[]> {
+  const readme = await readFile(join(code, 'README.md'), 'utf8');
   const [, options] = /connect\.mjs --context \S+ ([^`]+)/.exec(readme)!;
   const names: Record<string, string> = {
     platform: 'guests',
     shop: namespaces.join(),
+    "'team-*'": namespaces.map(it => `${it}*`).join(),
     'shop=team-shop': namespaces.map(it => `${it}=guests`).join(),
   };
   return options.match(/[^\s\\]+/g)!.map(it => names[it] ?? it);
@@ -37,37 +41,66 @@ async function readmeOptions(namespaces: string[]): Promise<string[]> {
  * Runs the README's `connect` command, and returns the secrets that it saves.
  *
  * @param home - The namespace of the ServiceAccounts.
+ * @param release - Another checkout, whose README runs without further choices.
  */
 export async function connect(
   kubectl: Kubectl,
   directory: string,
   namespaces: string[],
   home = 'backstage',
+  release?: string,
 ): Promise<NodeJS.ProcessEnv> {
   for (const [name, text] of Object.entries(REPOSITORY))
     await writeFile(join(directory, name), text);
   const { code, stdout, stderr } = await shell(
     process.execPath,
     [
-      join(checkout, 'scripts', 'connect.mjs'),
-      ...(await readmeOptions(namespaces)),
+      join(release ?? checkout, 'scripts', 'connect.mjs'),
+      ...(await readmeOptions(release ?? checkout, namespaces)),
       ...['--kubeconfig', kubectl.kubeconfig, '--name', CLUSTER],
-      ...['--service-account-namespace', home],
-      ...['--yes', '--backup-store', join(directory, 'backups')],
+      ...['--service-account-namespace', home, '--yes'],
+      ...(release ? [] : ['--backup-store', join(directory, 'backups')]),
     ],
     { cwd: directory, timeoutMs: 180_000 },
   );
   if (code !== 0) throw new Error(`connect failed:\n${stdout}${stderr}`);
+  return savedSecrets(directory);
+}
+
+/** The variables that `connect` has saved. */
+export async function savedSecrets(
+  directory: string,
+): Promise<NodeJS.ProcessEnv> {
   const secrets = join(directory, 'stateful-apps-setup', 'secrets.env');
   return parseEnv(await readFile(secrets, 'utf8'));
 }
 
-/** Starts the example backend with the config of `connect`. Returns its API as the guest. */
+/** What a backend runs, and where. */
+interface Deployment {
+  /** A checkout. */
+  code: string;
+  cwd: string;
+  /** The files that precede the one of `connect`. */
+  configs: string[];
+}
+
+const THIS_CHECKOUT: Deployment = {
+  code: checkout,
+  cwd: join(checkout, 'packages', 'backend'),
+  configs: [join(checkout, 'app-config.yaml')],
+};
+
+/**
+ * Starts the example backend with the config of `connect`. Returns its API as the guest.
+ *
+ * @param name - Backends of one name have the same database and log.
+ */
 export async function startBackend(
   directory: string,
   name: string,
   secrets: NodeJS.ProcessEnv,
   templates: object[],
+  { code, cwd, configs } = THIS_CHECKOUT,
 ): Promise<Api> {
   const own = join(directory, name);
   const port = await freePort();
@@ -81,7 +114,7 @@ export async function startBackend(
     rules: [{ allow: ['User', 'Group', 'Template'] }],
   }));
   const database = { connection: { directory: own } };
-  await mkdir(own);
+  await mkdir(own, { recursive: true });
   await writeFile(join(own, 'templates.yaml'), manifest(templates));
   await writeFile(
     join(own, 'config.yaml'),
@@ -96,13 +129,14 @@ export async function startBackend(
   const child = startChild(
     process.execPath,
     [
-      ...[...typeScriptArguments(), 'src/index.ts'],
-      ...['--config', join(checkout, 'app-config.yaml')],
+      ...typeScriptArguments(),
+      join(code, 'packages', 'backend', 'src', 'index.ts'),
+      ...configs.flatMap(file => ['--config', file]),
       ...['--config', join(directory, 'app-config.stateful-apps.yaml')],
       ...['--config', join(own, 'config.yaml')],
     ],
     {
-      cwd: join(checkout, 'packages', 'backend'),
+      cwd,
       env: { ...process.env, ...secrets, NODE_ENV: 'development' },
       stdio: ['ignore', log, log],
     },

@@ -104,7 +104,7 @@ export async function testCluster(
   const rebuilt = rebuildSettings(prefix);
   const start = async (options: BackendOptions = {}) => {
     signal.throwIfAborted();
-    return startBackend(options.checkout ?? checkout, {
+    return startBackend(checkout, {
       connection,
       accounts,
       creations,

@@ -25,12 +25,8 @@ export interface Backend {
   /** Holds the probe token of the read-only cluster. */
   probeTokenFile: string;
   backupStore: BackupStore;
-  /**
-   * Replaces the process, without waiting for its start. Requires `isRestartable`.
-   *
-   * @param checkout - the code to run. Default: as at the first start.
-   */
-  restart(checkout?: string): Promise<void>;
+  /** Replaces the process, without waiting for its start. Requires `isRestartable`. */
+  restart(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -41,8 +37,6 @@ export interface BackendOptions {
    * Default: SQLite.
    */
   database?: string;
-  /** The checkout whose code runs. Default: the run's. */
-  checkout?: string;
   /** Distinguishes its log from those of other backends. */
   name?: string;
   /** Replace the run's namespaces for creation, repairs and backups. */
@@ -139,7 +133,7 @@ export async function startBackend(
     ...settings,
   });
   const log = await open(logFile, 'w');
-  const launch = (from = checkout) =>
+  const launch = () =>
     spawn(
       process.execPath,
       [
@@ -152,16 +146,16 @@ export async function startBackend(
         config,
       ],
       {
-        cwd: join(from, 'packages', 'backend'),
+        cwd: join(checkout, 'packages', 'backend'),
         env: { ...process.env, NODE_ENV: 'development' },
         stdio: ['ignore', log.fd, log.fd],
       },
     );
   let child = launch();
   let restarted: Promise<void> | undefined;
-  const restart = (from?: string) => {
+  const restart = () => {
     restarted ??= ended(child).then(() => {
-      child = launch(from);
+      child = launch();
       restarted = undefined;
     });
     return restarted;
