@@ -59,7 +59,6 @@ export class RepairDriver extends PracticeClusterStage {
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
   #consul?: JsonObject[];
-  #repairUser?: 'admin';
   #access?: JsonObject;
 
   static async start(
@@ -72,15 +71,12 @@ export class RepairDriver extends PracticeClusterStage {
       consul?: JsonObject[];
       /** Creates the app through the API. */
       create?: CreateAppRequest;
-      /** The repair role alone cannot change PersistentVolumes. */
-      repairUser?: 'admin';
       /** `statefulApps.access`. */
       access?: JsonObject;
     } = {},
   ): Promise<RepairDriver> {
     const stage = new RepairDriver(1, data, set);
     stage.#consul = options.consul;
-    stage.#repairUser = options.repairUser;
     stage.#access = options.access;
     if (options.container) {
       const containers = [{ name: 'consul', ...options.container }];
@@ -116,7 +112,6 @@ export class RepairDriver extends PracticeClusterStage {
     const { knex } = this.#database;
     this.#chain = await startChain(this.#cluster, {
       consul: this.#consul,
-      repair: this.#repairUser,
       access: this.#access,
       features: [
         mockServices.database.factory({ knex, migrations: { skip: false } }),

@@ -81,9 +81,11 @@ describe('STANDARD_RULES', () => {
   });
 
   it('let the repairing user do what the documented one may, in the same two', () => {
-    expect(granted(STANDARD_RULES.repair)).toEqual(documented('repair.yaml'));
-    const own = STANDARD_RULES.repair.slice(STANDARD_RULES.discovery.length);
-    for (const { namespaces } of own) {
+    const inTwo = STANDARD_RULES.repair.filter(it => it.namespaces);
+    const everywhere = STANDARD_RULES.repair.filter(it => !it.namespaces);
+    expect(granted(inTwo)).toEqual(documented('repair.yaml'));
+    expect(granted(everywhere)).toEqual(documented('volumes.yaml'));
+    for (const { namespaces } of inTwo) {
       expect(namespaces).toEqual(['course', 'lab']);
     }
   });

@@ -76,7 +76,8 @@ const MANAGE = ['get', 'list', 'create', 'patch', 'delete'];
  * the Kubernetes plugin's tab needs. `probe` has `docs/rbac/probe.yaml`, and
  * may query kubelets for disk usage. `create`, `repair` and `backup` have the
  * manifest of that name in two namespaces; `create` also has `preflight.yaml`
- * there, and may create namespaces. `admin` may do everything.
+ * there, and may create namespaces, and `repair` also has `volumes.yaml`.
+ * `admin` may do everything.
  */
 export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
   {
@@ -243,6 +244,11 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
           resources: ['leases'],
         },
       ]),
+      {
+        verbs: ['get', 'patch'],
+        apiGroups: [''],
+        resources: ['persistentvolumes'],
+      },
     ],
     backup: [
       ...DISCOVERY,

@@ -38,9 +38,7 @@ function traces() {
 const NONE = ['Bound Delete kubernetes.io/pvc-protection'];
 
 beforeEach(async () => {
-  stage = await RepairDriver.start('emptyDir', undefined, {
-    repairUser: 'admin',
-  });
+  stage = await RepairDriver.start('emptyDir');
   stage.set = 'db';
   store = stage.world.store;
   const labels = { app: 'db' };
