@@ -337,7 +337,9 @@ function eventsOf(
     ...store.eventsOf(set.uid),
     ...pods.flatMap(pod => store.eventsAbout('Pod', namespace, pod.name)),
     ...store.temporaryPodEventsOf(set),
-    ...claims.flatMap(claim => store.eventsOf(claim.uid)),
+    ...[...claims, ...store.copyClaimsOf(set)].flatMap(claim =>
+      store.eventsOf(claim.uid),
+    ),
     // The staging pod of a restore has the name of its PVC.
     ...claims.flatMap(({ name }) =>
       parseAsideClaim(name) ? store.eventsAbout('Pod', namespace, name) : [],

@@ -8,6 +8,8 @@ export interface SnapshotCopyView {
   ordinal: number;
   /** That of its PVCs. The pod starts once they are `provisioned` and its image is pulled. */
   state: 'provisioning' | 'provisioned' | 'deleting';
+  /** What its recent events report against it, such as an image that cannot be pulled. */
+  problem?: string;
   /** When the backend deletes it, if repairs are enabled in its namespace. */
   expiresAt: string;
   /** Opens a shell in it. */

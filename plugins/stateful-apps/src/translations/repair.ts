@@ -55,6 +55,7 @@ export const repairMessages = {
   snapshot: { now: 'Snapshot now', reason: 'Manual snapshot' },
   schedule: {
     open: 'Set a schedule',
+    settings: 'Schedule settings',
     label: 'Schedule',
     nightly: 'Nightly, at 03:00 UTC',
     sixHours: 'Every six hours',
@@ -188,6 +189,7 @@ export const repairMessages = {
   risks: 'Risks',
   noOtherLoss: 'No data on a PVC is lost. Other effects are listed above.',
   noLoss: 'No step can lose data.',
+  onlyCopyLost: 'Only what you saved in the copy is lost.',
   lastEntry: 'index {{index}} of term {{term}}',
   hiddenEntry: 'unknown until the server has a leader',
   survivorEntry: 'Last Raft entry',

@@ -22,7 +22,7 @@ export const volumesMessages = {
     description:
       "VolumeSnapshots of the replicas' PVCs, from any tool. A snapshot is like a disk after a power cut, and is not a verified backup.",
     none: 'No VolumeSnapshot exists now. A tool such as Velero may keep backups elsewhere.',
-    name: 'VolumeSnapshot',
+    name: 'Name',
     replica: 'Replica',
     age: 'Age',
     size: 'Size',
@@ -49,6 +49,7 @@ export const volumesMessages = {
     source: 'Pod {{pod}} has the data of {{replica}} from {{snapshot}}.',
     provisioning: 'It starts once the storage has restored its volumes.',
     deleting: 'It is being deleted.',
+    problem: 'The copy is not running. Kubernetes reports: {{problem}}',
     expires: 'It expires at {{time}}, with whatever you save there.',
     enter: 'Open a shell in the copy',
     copyCommand: 'Copy the command',

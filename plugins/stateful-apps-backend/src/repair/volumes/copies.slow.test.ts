@@ -68,6 +68,25 @@ it('has the files of the snapshot beside the live app, until it is deleted', asy
   await gone();
 });
 
+it('shows why its pod does not start', async () => {
+  const { store } = driver.world;
+  const commit = store.commit.bind(store);
+  const breaking = jest
+    .spyOn(store, 'commit')
+    .mockImplementation((resource, type, object, previous) => {
+      if (resource === 'pods' && type === 'ADDED')
+        object.spec.containers[0].image = 'nowhere/nothing:1';
+      return commit(resource, type, object, previous);
+    });
+  await driver.repair(COPY);
+  breaking.mockRestore();
+  expect(
+    await driver.until(async () => (await listed())?.problem, 60_000),
+  ).toContain('nowhere/nothing:1');
+  await driver.repair({ repair: 'delete-copy' });
+  await gone();
+});
+
 it('is deleted when it expires', async () => {
   // Simulating a whole day takes a minute, so its PVC is created almost a day old.
   const { store } = driver.world;

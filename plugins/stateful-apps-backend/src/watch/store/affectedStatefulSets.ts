@@ -63,7 +63,10 @@ const FINDERS: Finders = {
           ...byTemporaryPod(store, namespace, involved.name),
         ];
       case 'PersistentVolumeClaim':
-        return byClaim(store, namespace, involved.name);
+        return [
+          ...byClaim(store, namespace, involved.name),
+          ...byCopyClaim(store, namespace, involved.name),
+        ];
       default:
         return [];
     }
@@ -190,6 +193,17 @@ function byNode(
       claim ? byClaim(store, claim.namespace, claim.name) : [],
     ),
   ];
+}
+
+function byCopyClaim(
+  store: DefaultClusterStore,
+  namespace: string | undefined,
+  name: string,
+): string[] {
+  const claim = store.find('persistentvolumeclaims', name, namespace);
+  const app = claim && copiedAppOf(claim);
+  const set = app && store.find('statefulsets', app, namespace);
+  return set ? [set.uid] : [];
 }
 
 function byTemporaryPod(

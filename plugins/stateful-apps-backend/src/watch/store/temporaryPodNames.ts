@@ -1,5 +1,6 @@
 import {
   checkPodOf,
+  copyPodName,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 
@@ -15,13 +16,14 @@ export function rehearsalPodPrefix(app: string): string {
 
 /** Whether a pod's name has the form of any app's temporary pod. */
 export function mayBeTemporary(name: string): boolean {
-  return /-(?:rescue|upgrade-check|rehearsal-\w+)$/.test(name);
+  return /-(?:copy|rescue|upgrade-check|rehearsal-\w+)$/.test(name);
 }
 
 /** The watch on pods omits temporary pods, so their events go by name. */
 export function isTemporaryPodOf(set: StatefulSetFacts, name: string): boolean {
   return (
     temporaryPodNames(set).includes(name) ||
+    name === copyPodName(set.name) ||
     name.startsWith(rehearsalPodPrefix(set.name))
   );
 }

@@ -1,12 +1,27 @@
+import { asSentence } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
 import {
+  ClaimFacts,
   COPY_KEYS,
   copyExpiryOf,
   copyPodName,
+  EventFacts,
   SnapshotCopyView,
   StatefulSetFacts,
 } from '../../model';
 import { AssessContext } from '../context';
+import { lastSeen, newest, quoteDriver } from '../waits/events';
+import { findClaimWait } from '../waits/findWait';
+
+/** Kubernetes repeats a warning at least every five minutes while its cause lasts. */
+const CURRENT_MS = 10 * 60_000;
+const PROGRESS = ['Scheduled', 'SuccessfulAttachVolume', 'Started'];
+/** Every copy waits for its PVCs, whose own events show a failure. */
+const WAITS_FOR_CLAIMS =
+  /ephemeral volume controller|unbound immediate|binding volumes/;
+/** These follow the warning that has the cause. */
+const RETRY = /^Back-off |^Error: \w+$/;
+const NO_SLEEP = /sleep.*not found/;
 
 export function enterCopyCommand({
   name,
@@ -15,11 +30,44 @@ export function enterCopyCommand({
   return shellCommand`kubectl -n ${namespace} exec -it ${copyPodName(name)} -- sh`;
 }
 
-/** The watch on pods omits temporary pods, so a copy is known by its PVCs. */
-export function snapshotCopyView({
-  set,
-  inputs,
-}: AssessContext): SnapshotCopyView | undefined {
+/** The event that shows why a copy does not run. */
+function findFailure(
+  { inputs, now }: AssessContext,
+  claims: readonly ClaimFacts[],
+): EventFacts | undefined {
+  const failed = claims
+    .map(claim => findClaimWait(claim, inputs, now))
+    .find(wait => wait?.isAbandoned);
+  if (failed) return failed.event;
+  const events = inputs.events.filter(
+    ({ involved: { uid } }) => uid && uid === claims[0].owner?.uid,
+  );
+  const progressAt = Math.max(
+    ...events.filter(it => PROGRESS.includes(it.reason)).map(lastSeen),
+  );
+  const warnings = events.filter(
+    it => it.type === 'Warning' && !WAITS_FOR_CLAIMS.test(it.message),
+  );
+  const since = Math.max(progressAt, now - CURRENT_MS);
+  if (!warnings.some(it => lastSeen(it) > since)) return undefined;
+  const causes = warnings.filter(
+    it => lastSeen(it) >= progressAt && !RETRY.test(it.message),
+  );
+  return newest(causes) ?? newest(warnings);
+}
+
+function describeFailure({ message }: EventFacts): string {
+  const cause = asSentence(quoteDriver(message));
+  return NO_SLEEP.test(message)
+    ? `${cause} Ask an administrator to set statefulApps.snapshots.copyImage to an image with sleep.`
+    : cause;
+}
+
+/** The watch on pods omits temporary pods, so a copy is known by its PVCs and events. */
+export function snapshotCopyView(
+  context: AssessContext,
+): SnapshotCopyView | undefined {
+  const { set, inputs } = context;
   const { copyClaims: claims = [] } = inputs.snapshots ?? {};
   if (claims.length === 0) return undefined;
   const { annotations = {} } = claims[0];
@@ -27,11 +75,14 @@ export function snapshotCopyView({
     ? 'provisioned'
     : 'provisioning';
   const ordinal = annotations[COPY_KEYS.ordinal];
+  const isDeleting = claims.every(it => it.deletionTimestamp);
+  const failure = !isDeleting && findFailure(context, claims);
   return {
     pod: copyPodName(set.name),
     snapshot: annotations[COPY_KEYS.snapshot] ?? '',
     ordinal: /^\d{1,9}$/.test(ordinal) ? Number(ordinal) : set.startOrdinal,
-    state: claims.every(it => it.deletionTimestamp) ? 'deleting' : state,
+    state: isDeleting ? 'deleting' : state,
+    ...(failure && { problem: describeFailure(failure) }),
     expiresAt: new Date(Math.min(...claims.map(copyExpiryOf))).toISOString(),
     command: enterCopyCommand(set),
   };

@@ -10,6 +10,7 @@ it.each([
   ['reason', 'restart'],
   ['reason', 'restart-pod'],
   ['reason', 'expand-volumes'],
+  ['reason', 'copy-snapshot'],
   ['name', 'quorum'],
   ['name', 'restore'],
   ['name', 'restore-volumes'],

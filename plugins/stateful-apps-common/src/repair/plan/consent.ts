@@ -19,6 +19,8 @@ export function typedConsent(
   if (loss || risks?.length || wait) return 'name';
   // These change no pod and no data.
   if (repair === 'snapshot-volumes' || repair === 'set-schedule') return 'none';
+  // Its notes concern only the new pod.
+  if (repair === 'copy-snapshot') return 'reason';
   // Notes state outages, failovers and cleared files.
   return notes?.length ? 'name' : 'reason';
 }

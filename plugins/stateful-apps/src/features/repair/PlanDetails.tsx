@@ -117,6 +117,8 @@ export function PlanDetails(props: {
   isOutage?: boolean;
   /** Whether the plan has no loss to describe and needs no consent. */
   isHarmless: boolean;
+  /** Replaces the statement that no data is lost. */
+  minorLoss?: string;
   /** Omitted if the plan cannot be approved. */
   approval?: ConsentState;
   /** Shown below the outcome. */
@@ -182,6 +184,7 @@ export function PlanDetails(props: {
           >
             <Typography variant="body2" gutterBottom>
               {model.loss?.sentence ??
+                props.minorLoss ??
                 t(
                   plan.risks || plan.notes
                     ? 'repair.noOtherLoss'

@@ -297,6 +297,11 @@ export function PlanDialog(props: {
                 off={off}
                 isHarmless={approval.asks === 'none'}
                 isOutage={request.repair === 'scale' && request.replicas === 0}
+                minorLoss={
+                  request.repair === 'delete-copy'
+                    ? t('repair.onlyCopyLost')
+                    : undefined
+                }
                 isAnother={displayed.isAnother}
                 approval={canStart ? approval : undefined}
                 confirmation={

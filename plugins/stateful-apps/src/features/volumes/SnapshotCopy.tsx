@@ -1,4 +1,5 @@
 import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { CopyBlock } from '../../components/Copy';
 import { Section } from '../../components/Section';
@@ -12,7 +13,7 @@ export function SnapshotCopy({ view }: { view: AppView }) {
   const t = useText();
   const copy = view.snapshots?.copy;
   if (!copy) return null;
-  const { pod, snapshot, ordinal, state, expiresAt, command } = copy;
+  const { pod, snapshot, ordinal, state, expiresAt, command, problem } = copy;
   return (
     <Section title={t('volumes.copy.title')}>
       <Typography
@@ -29,6 +30,14 @@ export function SnapshotCopy({ view }: { view: AppView }) {
         {state !== 'deleting' &&
           t('volumes.copy.expires', { time: formatTime(expiresAt) })}
       </Typography>
+      {problem && (
+        <Alert
+          severity="warning"
+          style={{ overflowWrap: 'anywhere', marginBottom: 8 }}
+        >
+          {t('volumes.copy.problem', { problem: visibleText(problem) })}
+        </Alert>
+      )}
       {state !== 'deleting' && (
         <CopyBlock
           title={t('volumes.copy.enter')}

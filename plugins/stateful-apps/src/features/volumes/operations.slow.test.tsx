@@ -82,9 +82,18 @@ describe('volume operations', () => {
   it('shows how to enter a copy and when it expires, and opens its deletion', async () => {
     const expiresAt = '2030-01-02T03:04:05.000Z';
     const backend = show('/?tab=volumes', inputs => {
+      const owner = { kind: 'Pod', name: 'web-copy', uid: 'copy' };
+      inputs.events.push({
+        involved: owner,
+        type: 'Warning',
+        reason: 'Failed',
+        message: 'No such image',
+        lastTimestamp: inputs.now,
+      });
       withSnapshots(inputs).snapshots!.copyClaims = [
         {
           ...inputs.claims[0],
+          owner,
           creationTimestamp: '2030-01-01T03:04:05Z',
           annotations: { [COPY_KEYS.snapshot]: 'first' },
         },
@@ -96,6 +105,7 @@ describe('volume operations', () => {
     ).toHaveTextContent(
       `It expires at ${formatTime(expiresAt).replace(/\s/g, ' ')}`,
     );
+    expect(screen.getByText(/not running.* No such image/)).toBeVisible();
     await user.click(await screen.findByLabelText('Delete the copy'));
     await waitFor(() =>
       expect(backend.plansAsked).toContain('?repair=delete-copy'),
