@@ -1,6 +1,6 @@
 import { AdviceSource, AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useState } from 'react';
-import { Button } from '../../components/Button';
+import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
 
 const ScheduleDialog = lazy(() =>
@@ -10,14 +10,18 @@ const ScheduleDialog = lazy(() =>
 /** A button that opens the schedule dialog. It requires no loaded app, so a list's row can show it. */
 export function SetSchedule(props: {
   app: AppRef & { source?: AdviceSource };
+  /** Whether the app may have a schedule already. */
+  isChange?: boolean;
 }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <div>
-      <Button size="small" color="primary" onClick={() => setOpen(true)}>
-        {t('repair.schedule.open')}
-      </Button>
+      <TextButton onClick={() => setOpen(true)}>
+        {t(
+          props.isChange ? 'repair.schedule.settings' : 'repair.schedule.open',
+        )}
+      </TextButton>
       <Suspense>
         {isOpen && (
           <ScheduleDialog app={props.app} onClose={() => setOpen(false)} />

@@ -35,7 +35,7 @@ const useStyles = makeStyles(
       display: 'flex',
       flexWrap: 'wrap',
       alignItems: 'center',
-      columnGap: theme.spacing(1),
+      columnGap: theme.spacing(1.5),
       padding: theme.spacing(1, 2),
       fontSize: '0.875rem',
       overflowWrap: 'anywhere',
@@ -65,6 +65,7 @@ export function ProtectionLine(props: {
   const reason = visibleSentence(protection.reason);
   const current = { word: t(`fleet.protection.${state}`), tone: TONES[state] };
   const { word, tone } = props.isOutdated ? lastKnown(current, t) : current;
+  const isSelfEvident = state === 'protected' || state === 'unprotected';
   return (
     <div className={isCell ? classes.cell : classes.line}>
       <div
@@ -72,7 +73,9 @@ export function ProtectionLine(props: {
         title={isCell ? reason : undefined}
       >
         <ToneIcon tone={tone} className={classes.icon} />
-        {isCell ? word : t('fleet.protection.labeled', { state: word })}
+        {isCell || isSelfEvident
+          ? word
+          : t('fleet.protection.labeled', { state: word })}
       </div>
       {!isCell && <span>{reason}</span>}
       {isCell && newestAt && (
@@ -82,7 +85,7 @@ export function ProtectionLine(props: {
       )}
       {/* The tab also offers to change a working schedule, or to turn it off. */}
       {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
-        <SetSchedule app={app} />
+        <SetSchedule app={app} isChange={!isCell && state !== 'unprotected'} />
       )}
     </div>
   );

@@ -73,4 +73,8 @@ it('states each limit only where it applies', () => {
   expect(
     notesOf({ claims: { data: '/data' }, emptyDirs: { wal: '/wal' } }),
   ).toContain('wal is on no PVC');
+  const redis = { image: 'redis', container: { args: ['--save', ''] } };
+  expect(notesOf({ ...redis, claims: { data: '/data' } })).toContain(
+    'saves nothing to disk',
+  );
 });
