@@ -51,8 +51,9 @@ export function withModelSchemas(document) {
     JSON.parse(JSON.stringify(part), (_, value) => {
       const name = value?.$ref?.split('/').pop();
       if (!INLINED.has(name) && !value?.inline) return value;
-      const { $ref, inline: __, ...own } = value;
-      return { ...inline(schemaOf(name)), ...own };
+      delete value.$ref;
+      delete value.inline;
+      return { ...inline(schemaOf(name)), ...value };
     });
   const result = inline(document);
   const { schemas } = result.components;

@@ -1,5 +1,4 @@
 import { InputError } from '@backstage/errors';
-import { z } from 'zod/v3';
 import { parseQuantity } from '../kubernetes/parseQuantity';
 import { asRecord } from '../lib/json';
 import { AppOptions, ResourceOptions } from '../model/appOptions';
@@ -8,20 +7,10 @@ import { fill } from './addedMetadata';
 import { setOf } from './existing/fitToApp';
 import { ANNOTATION_DEFAULTS } from './existing/keepMarks';
 import { SetObject } from './existing/readOptions';
-import { agentFields, podFields } from './input/companyFields';
-import { fields } from './input/fields';
+import { AppDefaults, defaultsSchema } from './input/defaultsSchema';
 import { parseWith } from './input/parse';
 import { AppManifests } from './manifests';
 import { resolvePodOptions } from './podOptions';
-
-const shared = z.object({
-  ...podFields,
-  resources: fields.resources.optional(),
-});
-const defaultsSchema = shared.extend(agentFields).strict();
-
-/** The settings of a new app whose request leaves them open. */
-export type AppDefaults = z.infer<typeof defaultsSchema>;
 
 /** Small enough for most LimitRanges. A pod without requests is evicted first, and a quota rejects it. */
 const REQUESTS = {

@@ -1,4 +1,4 @@
-import { z } from 'zod/v3';
+import { z } from 'zod';
 import { asIdentifier, asSentence } from '../lib/json';
 import { cleanText, detachString } from '../lib/text';
 import {
@@ -50,7 +50,8 @@ function reportSchema(): z.ZodType<MemberReport> {
     .min(1)
     .transform(text => asSentence(detachString(cleanText(text, TEXT_LENGTH))));
   const flag = z.boolean().optional();
-  const count = z.number().int().nonnegative().finite().optional();
+  // Not `int()`, which rejects a 64-bit index that a number can only approximate.
+  const count = z.number().nonnegative().refine(Number.isInteger).optional();
   return z
     .object({
       id: id.optional(),
@@ -120,7 +121,9 @@ function runParser(
 ): MemberReport | string {
   schema ??= reportSchema();
   try {
-    const { data, error } = schema.safeParse(parser.parse(responses, replica));
+    const report = parser.parse(responses, replica);
+    if (report instanceof Promise) return 'returned an invalid report';
+    const { data, error } = schema.safeParse(report);
     const field = error?.issues[0].path.join('.');
     return data ?? `returned an invalid ${field ? `"${field}"` : 'report'}`;
   } catch {

@@ -82,7 +82,6 @@ export class RepairRunner {
 
   /**
    * Returns when the repair has ended or the runner is stopped.
-   *
    * @throws LockLostError
    */
   async run(): Promise<void> {

@@ -1,3 +1,4 @@
+// The scaffolder takes only schemas of zod 3, and these fields are its actions' inputs.
 import { z } from 'zod/v3';
 import { normalizeQuantity } from '../../input/text';
 import { asName } from '../../lib/json';
