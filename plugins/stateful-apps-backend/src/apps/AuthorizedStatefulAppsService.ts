@@ -32,7 +32,7 @@ import { CallOptions } from '../lib/http';
 import { AppStore } from '../state/AppStore';
 import { EntityPolls } from './EntityPolls';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
-import { ReaderScope, readerScope, withFixedClusters } from './readerScope';
+import { EntityScopes, ReaderScope, readerScope } from './readerScope';
 import {
   ClusterRequest,
   ForecastRequest,
@@ -52,6 +52,7 @@ import {
 export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #logs: LogsAccess;
   readonly #polls: EntityPolls<ReaderScope>;
+  readonly #entityScopes: EntityScopes;
 
   constructor(
     private readonly options: {
@@ -78,6 +79,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   ) {
     this.#logs = new LogsAccess(options);
     this.#polls = new EntityPolls(options.clock);
+    this.#entityScopes = new EntityScopes(options);
   }
 
   async listApps(
@@ -85,7 +87,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<AppListView> {
     const { entityRef } = request;
-    const load = async () => withFixedClusters(await this.#scope(options));
+    const load = () => this.#entityScopes.of(options.credentials);
     const list = ({ readable, mayKnow, couldRead }: ReaderScope) =>
       this.options.inner.listApps(
         { ...request, readable, mayKnow, couldRead },
@@ -93,7 +95,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       );
     return entityRef
       ? this.#polls.serve(entityRef, options.credentials, load, list)
-      : list(await load());
+      : list(await this.#scope(options));
   }
 
   async getApp(ref: AppRef, options: CallOptions): Promise<AppView> {
