@@ -9,6 +9,7 @@ import { AppType } from './auth/AppType';
 import { createAccessRouter } from './auth/router';
 import { createBackups } from './backups/createBackups';
 import { createBackupRouter } from './backups/router';
+import { BackupRuns } from './backups/runs/BackupRuns';
 import { createContext, Startup } from './context/createContext';
 import { Dependencies } from './context/dependencies';
 import { createCreationService } from './create/createCreationService';
@@ -29,6 +30,8 @@ import { createSetupRouter } from './setup/router';
 import { safeConfig } from './setup/safeConfig';
 import { SetupChecker } from './setup/SetupChecker';
 import { startCore } from './startCore';
+import { createTrendsRouter } from './trends/router';
+import { TrendsService } from './trends/TrendsService';
 
 type Options = Startup & {
   appType: AppType;
@@ -54,11 +57,8 @@ export async function start(
   });
   const settings = await readSettings(context, given.config);
   const { backupSettings, createSettings, repairSettings } = settings;
-  const { core, runStatus, statuses, trends, metrics } = await startCore(
-    context,
-    settings,
-    options,
-  );
+  const started = await startCore(context, settings, options);
+  const { core, runStatus, statuses, recorder, metrics } = started;
 
   // Features that work in the background.
   const notifications = createNotifications(core);
@@ -90,16 +90,11 @@ export async function start(
     }),
   );
   teardown.add(deletions.stop);
-  const memories = [
-    core.history,
-    core.lineages,
-    core.timelines,
-    ...[deletions, notifications, trends, repairs, backups].flatMap<Prunable>(
-      it => it.memories,
-    ),
-  ];
+  const features = [started, deletions, notifications, repairs, backups];
+  const memories = features.flatMap<Prunable>(it => it.memories);
   await retry.run(() => scheduleRetention({ ...context, memories }));
   await notifications.start();
+  recorder.start(core.clusters);
 
   // Services.
   const { deleted } = deletions;
@@ -107,6 +102,8 @@ export async function start(
   const parts = { ...core, settings: createSettings, deleted, leftovers };
   const service = createAppsService(parts);
   const creator = createCreationService({ ...parts, ...repairs });
+  const backupRuns = new BackupRuns(core.knex);
+  const trends = new TrendsService({ ...core, recorder, backupRuns });
   const activity = new ActivityService(core);
   const checker = new SetupChecker({
     ...core,
@@ -124,7 +121,7 @@ export async function start(
   const routers = [
     createRouter({ ...core, service, shutdown: shutdown.signal }),
     createSchemaRouter(),
-    trends.start(core),
+    createTrendsRouter({ ...core, trends }),
     createLeftoversRouter({ ...core, leftovers }),
     createActivityRouter({ ...core, activity }),
     createAccessRouter(core),

@@ -1,9 +1,9 @@
 import { AppType } from './auth/AppType';
 import { createAppAccess } from './auth/createAppAccess';
-import { FeatureContext } from './auth/FeatureContext';
 import { SnapshotOwners } from './auth/SnapshotOwners';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
 import { PluginContext } from './context/createContext';
+import { FeatureContext } from './core/FeatureContext';
 import { loadHistory } from './history/loadHistory';
 import { startMetrics } from './metrics/startMetrics';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
@@ -11,41 +11,48 @@ import { readSettings } from './readSettings';
 import { loadRunStatus } from './repair/startRepairs';
 import { AppStore } from './state/AppStore';
 import { startAssessing } from './state/startAssessing';
-import { createTrends } from './trends/createTrends';
+import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
+import { TimelineRecorder } from './timeline/TimelineRecorder';
+import { TrendRecorder } from './trends/TrendRecorder';
+import { TrendTable } from './trends/TrendTable';
 import { startWatching } from './watch/startWatching';
 
 /** Starts to watch and assess apps. It also creates those parts of features that a status reads or feeds. */
 export async function startCore(
   context: PluginContext,
   settings: Awaited<ReturnType<typeof readSettings>>,
-  {
-    appType,
-    memberHealth,
-  }: { appType: AppType; memberHealth: MemberHealthProviders },
+  given: { appType: AppType; memberHealth: MemberHealthProviders },
 ) {
-  const { boundary, teardown } = context;
+  const { boundary, clock, knex, teardown } = context;
   const history = await loadHistory(context);
-  const store = new AppStore(context.clock);
+  const store = new AppStore(clock);
   const runStatus = await loadRunStatus(context, store);
   const statuses = new BackupStatuses(
     settings.backupSettings,
     settings.snapshotSettings,
   );
-  const trends = createTrends(context, store);
-  const providers = memberHealth.list(context.logger);
+  const table = new TrendTable(knex, clock);
+  const recorder = new TrendRecorder({ ...context, table, apps: store });
+  const timelines = new DatabaseTimelineStore(knex);
+  const timeline = new TimelineRecorder({
+    ...context,
+    store: timelines,
+    onObserve: (inputs, view) => recorder.observe(inputs, view),
+  });
+  const providers = given.memberHealth.list(context.logger);
   const fleet = startWatching(context, providers);
   teardown.add(() =>
-    Promise.all([trends.recorder.stop(), fleet.stop(), runStatus.runs.stop()]),
+    Promise.all([recorder.stop(), fleet.stop(), runStatus.runs.stop()]),
   );
 
   const access = createAppAccess({
     ...context,
-    appType,
+    appType: given.appType,
     holdsLinks: boundary.summaryOf('entity-links') !== undefined,
     store,
     settings: settings.createSettings,
   });
-  const parts = { ...context, ...history, ...access, store, fleet };
+  const parts = { ...context, ...history, ...access, store, fleet, timeline };
   const metrics = startMetrics({
     ...parts,
     backups: statuses,
@@ -61,8 +68,13 @@ export async function startCore(
     backups: statuses,
     inheritance: snapshotOwners,
     onProbe: metrics.countProbe,
-    onObserve: (inputs, view) => trends.recorder.observe(inputs, view),
   });
-  const core: FeatureContext = { ...parts, ...state, snapshotOwners };
-  return { core, runStatus, statuses, trends, metrics };
+  const core: FeatureContext = {
+    ...parts,
+    ...state,
+    snapshotOwners,
+    timelines,
+  };
+  const memories = [history.history, history.lineages, timelines, table];
+  return { core, runStatus, statuses, recorder, metrics, memories };
 }

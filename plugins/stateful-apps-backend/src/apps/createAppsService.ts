@@ -1,4 +1,4 @@
-import { FeatureContext } from '../auth/FeatureContext';
+import { FeatureContext } from '../core/FeatureContext';
 import { CreateSettings } from '../create/settings';
 import { DeletedApps } from '../leftovers/DeletedApps';
 import { LeftoversService } from '../leftovers/LeftoversService';

@@ -1,5 +1,5 @@
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
-import { FeatureContext } from '../auth/FeatureContext';
+import { FeatureContext } from '../core/FeatureContext';
 import { Prunable } from '../history/retention';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { AdminAlerts } from '../notifications/AdminAlerts';

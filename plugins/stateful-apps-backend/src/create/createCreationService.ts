@@ -1,4 +1,4 @@
-import { FeatureContext } from '../auth/FeatureContext';
+import { FeatureContext } from '../core/FeatureContext';
 import { DeletedApps } from '../leftovers/DeletedApps';
 import { AppCreationService } from './AppCreationService';
 import { AuditedAppCreationService } from './AuditedAppCreationService';

@@ -1,4 +1,4 @@
-import { FeatureContext } from '../auth/FeatureContext';
+import { FeatureContext } from '../core/FeatureContext';
 import { AdminAlerts } from './AdminAlerts';
 import { startCertificateNotifications } from './certificateNotifications';
 import { DatabaseNoticeStore } from './DatabaseNoticeStore';

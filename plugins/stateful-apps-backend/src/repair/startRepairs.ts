@@ -1,7 +1,7 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { FeatureContext } from '../auth/FeatureContext';
 import { RestoreSource } from '../backups/types';
 import { PluginContext } from '../context/createContext';
+import { FeatureContext } from '../core/FeatureContext';
 import { CreatedApps } from '../create/CreatedApps';
 import { RunningOperations } from '../create/RunningOperations';
 import { RepairSettings } from '../lib/repairSettings';

@@ -16,7 +16,6 @@ import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { UsageReader } from '../probe/UsageReader';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
 import { AppAssessor, AssessmentSources } from './AppAssessor';
 import { AssessmentScheduler } from './AssessmentScheduler';
@@ -26,6 +25,7 @@ import { goneReason } from './goneReason';
 import { Recreations } from './Recreations';
 import { RescuePodSearch } from './RescuePodSearch';
 import { SetOrigins } from './SetOrigins';
+import { StatusTimeline } from './sources';
 import { StatusPublisher } from './StatusPublisher';
 import { unassessedView } from './unassessedView';
 import { withWholeCluster } from './withWholeCluster';
@@ -47,7 +47,7 @@ const FAILED_MS = 10_000;
 
 /** What the controllers of all clusters share. */
 export interface ControllerOptions extends AssessmentSources {
-  timeline: TimelineRecorder;
+  timeline: StatusTimeline;
   recreations?: Recreations;
   logger: LoggerService;
 }

@@ -26,11 +26,15 @@ import { Probe, ProbeTarget } from '../probe/probeTargets';
 import { shortProbe } from '../probe/shortProbe';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { TimelineUpdate } from '../timeline/TimelineRecorder';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { ClusterController, ControllerOptions } from './ClusterController';
 import { clusterStatus } from './clusterStatus';
-import { ClusterDirectory, InputsSource, RunLookup } from './sources';
+import {
+  ClusterDirectory,
+  InputsSource,
+  RunLookup,
+  TimelineUpdate,
+} from './sources';
 import { findUnclaimed, snapshotsNamedAfter } from './unclaimed';
 
 /** Enough for a running probe and the next one to time out. */

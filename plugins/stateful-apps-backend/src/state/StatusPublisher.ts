@@ -11,9 +11,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { withDeadline } from '../lib/async';
 import { Clock } from '../lib/clock';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { AppStore } from './AppStore';
-import { RunLookup } from './sources';
+import { RunLookup, StatusTimeline } from './sources';
 
 /** A database outage delays a status by no more than this. */
 const JOURNAL_WAIT_MS = 1_000;
@@ -38,7 +37,7 @@ export class StatusPublisher {
   constructor(
     private readonly options: {
       apps: AppStore;
-      timeline: TimelineRecorder;
+      timeline: StatusTimeline;
       runs?: RunLookup;
       clock: Clock;
       logger: LoggerService;

@@ -1,6 +1,8 @@
 import {
   AppRef,
+  AppView,
   ClusterStatusView,
+  TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   Activity,
@@ -97,4 +99,22 @@ export interface ClusterDirectory {
 
   /** Reports status changes. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
+}
+
+/** The event that the subscribers of a timeline receive. */
+export interface TimelineUpdate {
+  ref: AppRef;
+  /**
+   * Entries that this backend replica saved first. Empty if another replica
+   * did, or after loading.
+   */
+  entries: readonly TimelineEntry[];
+}
+
+/** Receives every status, and numbers the entries that follow from it. */
+export interface StatusTimeline {
+  observe(inputs: AppInputs, view: AppView): void;
+  last(ref: AppRef): number;
+  close(ref: AppRef): void;
+  subscribe(listener: (update: TimelineUpdate) => void): () => void;
 }

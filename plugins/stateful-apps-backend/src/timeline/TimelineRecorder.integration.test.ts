@@ -6,8 +6,9 @@ import {
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';
+import { TimelineUpdate } from '../state/sources';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
-import { TimelineRecorder, TimelineUpdate } from './TimelineRecorder';
+import { TimelineRecorder } from './TimelineRecorder';
 import { TimelineStore } from './TimelineStore';
 
 const BEFORE = () => loadFixture('web-two-identities');

@@ -17,6 +17,7 @@ import {
 import { Clock } from '../lib/clock';
 import { compact } from '../lib/compact';
 import { OutageLog } from '../lib/database/OutageLog';
+import { TimelineUpdate } from '../state/sources';
 import { TimelineStore } from './TimelineStore';
 
 /** The changed marks with their new values. `undefined` means removed. */
@@ -38,16 +39,6 @@ function diffMarks(
 const MAX_WAITING = 100;
 
 const CORRECTION_MS = 60_000;
-
-/** The event that subscribers receive. */
-export interface TimelineUpdate {
-  ref: AppRef;
-  /**
-   * Entries that this backend replica saved first. Empty if another replica
-   * did, or after loading.
-   */
-  entries: readonly TimelineEntry[];
-}
 
 interface TrackedTimeline {
   ref: AppRef;

@@ -1,6 +1,7 @@
 import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
+  BackupRun,
   statefulAppsAppReadPermission,
   TrendRange,
   TrendsView,
@@ -8,7 +9,6 @@ import {
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { CallAuditor } from '../auth/CallAuditor';
 import { AppAccess } from '../auth/createAppAccess';
-import { BackupRuns } from '../backups/runs/BackupRuns';
 import { Clock } from '../lib/clock';
 import { CallOptions } from '../lib/http';
 import { AppLookup } from '../state/AppLookup';
@@ -24,7 +24,12 @@ export class TrendsService {
     private readonly options: {
       recorder: TrendRecorder;
       timelines: TimelineStore;
-      backupRuns: BackupRuns;
+      backupRuns: {
+        finishedSince(
+          set: { cluster: string; setUid: string },
+          from: string,
+        ): Promise<BackupRun[]>;
+      };
       apps: AppLookup;
       authorizer: AppAccess['authorizer'];
       auditor: AuditorService;
