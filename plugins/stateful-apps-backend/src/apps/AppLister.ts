@@ -72,23 +72,23 @@ export class AppLister {
     // Taken first, because the rows lack changes made during the catalog calls.
     const { revision } = store;
     const directory = this.options.clusters;
-    const ofFleet = progressOf(directory);
     const ofEach = directory
       .statuses()
       .map(({ name }) => ({ name, ...progressOf(directory, name) }));
     const asked = ofEach.filter(it => request.clusters?.includes(it.name));
+    const relevant = asked.length > 0 ? asked : ofEach;
     const ofAsked =
-      asked.length === 0
-        ? ofFleet
+      relevant.length === 0
+        ? progressOf(directory)
         : {
-            asOf: asked.map(it => it.asOf).sort()[0],
-            isLoading: asked.some(it => it.isLoading),
+            asOf: relevant.map(it => it.asOf).sort()[0],
+            isLoading: relevant.some(it => it.isLoading),
           };
     const clusters = visibleClusters(directory, mayKnow);
     // Bare pods are not apps, so callers with limited access do not see them.
     const fleet = (mayKnow?.() ?? true) ? this.options.fleet : undefined;
     const isListed =
-      (ofEach.length > 0 || !ofFleet.isLoading) &&
+      (ofEach.length > 0 || !ofAsked.isLoading) &&
       clusters.problems.length === 0;
     const among = {
       all,

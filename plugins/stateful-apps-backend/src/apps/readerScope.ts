@@ -6,6 +6,7 @@ import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { AppMatcher } from '../auth/AppType';
 import { AppOwners } from '../auth/owners';
+import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 
@@ -18,15 +19,18 @@ export interface ReaderScope {
   mayKnow: ClusterFilter;
 }
 
+interface ScopeOptions {
+  authorizer: AppAuthorizer;
+  matches: AppMatcher;
+  owners: AppOwners;
+  store: AppStore;
+}
+
 /** @throws NotAllowedError if the caller may not read any app. */
 export async function readerScope(
-  options: {
-    authorizer: AppAuthorizer;
-    matches: AppMatcher;
-    owners: AppOwners;
-    store: AppStore;
-  },
+  options: ScopeOptions,
   credentials: BackstageCredentials,
+  loadOwners = () => options.owners.load(options.store.records()),
 ): Promise<ReaderScope> {
   const { authorizer, matches, owners, store } = options;
   const decision = await authorizer.decide(
@@ -46,7 +50,7 @@ export async function readerScope(
       mayKnow: () => true,
     };
   }
-  await owners.load(store.records());
+  await loadOwners();
   const couldRead = (app: AppResource) => matches(decision, app);
   const readable: AppFilter = record =>
     couldRead({ ref: record.view.ref, owners: owners.of(record) });
@@ -63,12 +67,36 @@ export async function readerScope(
   return { whole: false, readable, couldRead, mayKnow };
 }
 
-/** The same scope, which searches the fleet only once for each cluster. */
-export function withFixedClusters(scope: ReaderScope): ReaderScope {
-  const known = new Map<string | undefined, boolean>();
-  const mayKnow: ClusterFilter = cluster => {
-    if (!known.has(cluster)) known.set(cluster, scope.mayKnow(cluster));
-    return known.get(cluster)!;
-  };
-  return { ...scope, mayKnow };
+/** How long the scopes of all users share one load of the fleet's owners. */
+const SHARED_LOAD_MS = 10_000;
+
+/**
+ * Scopes for the list of an entity's apps, which loads their owners itself.
+ * The fleet's owners then only decide which clusters are visible.
+ */
+export class EntityScopes {
+  #load?: { at: number; done: Promise<void> };
+
+  constructor(private readonly options: ScopeOptions & { clock: Clock }) {}
+
+  async of(credentials: BackstageCredentials): Promise<ReaderScope> {
+    const scope = await readerScope(this.options, credentials, () =>
+      this.#loadOwners(),
+    );
+    // Each answer can take a search of the whole fleet.
+    const known = new Map<string | undefined, boolean>();
+    const mayKnow: ClusterFilter = cluster => {
+      if (!known.has(cluster)) known.set(cluster, scope.mayKnow(cluster));
+      return known.get(cluster)!;
+    };
+    return { ...scope, mayKnow };
+  }
+
+  #loadOwners(): Promise<void> {
+    const { owners, store, clock } = this.options;
+    const at = clock.elapsed();
+    if (!this.#load || this.#load.at + SHARED_LOAD_MS <= at)
+      this.#load = { at, done: owners.load(store.records()) };
+    return this.#load.done;
+  }
 }

@@ -57,11 +57,6 @@ export function readAnnotations(
     const parsed = parseStatefulSetAnnotation(own, clusters);
     if (parsed.error !== undefined) errors.push(parsed.error);
     else wanted.references = parsed.refs;
-  } else {
-    for (const key of Object.keys(annotations)) {
-      const hint = didYouMean(key, [ANNOTATION_STATEFULSET]);
-      if (hint) errors.push(`Unknown annotation ${key}.${hint}`);
-    }
   }
   if (selector) {
     const parsed = parseLabelSelector(selector);
@@ -89,5 +84,12 @@ export function findAnnotationErrors(
   entity: EntityLike,
   clusters?: Iterable<string>,
 ): string[] {
-  return readAnnotations(entity, clusters).errors;
+  const keys = Object.keys(entity.metadata.annotations ?? {});
+  const misspelt = keys.includes(ANNOTATION_STATEFULSET)
+    ? []
+    : keys.flatMap(key => {
+        const hint = didYouMean(key, [ANNOTATION_STATEFULSET]);
+        return hint ? [`Unknown annotation ${key}.${hint}`] : [];
+      });
+  return [...misspelt, ...readAnnotations(entity, clusters).errors];
 }

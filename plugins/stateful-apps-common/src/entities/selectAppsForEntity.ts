@@ -10,6 +10,7 @@ import { StatefulSetReference } from './parseStatefulSetAnnotation';
 import {
   EntityLike,
   EntitySelection,
+  findAnnotationErrors,
   readAnnotations,
 } from './readAnnotations';
 
@@ -94,7 +95,14 @@ export function selectAppsForEntity(
       if (isNamed || isSelected(wanted, candidate)) refs.push(ref);
     }
   }
-  return { refs, annotated: wanted.annotated, errors: wanted.errors };
+  return {
+    refs,
+    annotated: wanted.annotated,
+    // Lazy, because the search for misspelt keys costs more than the selection.
+    get errors() {
+      return findAnnotationErrors(entity, clustersOf(all));
+    },
+  };
 }
 
 const CLUSTER_LENGTH = 253;
