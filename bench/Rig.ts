@@ -2,8 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { JsonObject } from '@backstage/types';
-import { Side } from './backend/config';
+import { BackendSettings, Side } from './backend/config';
 import { ClusterSize, SnapshotCounts } from './fakeApi/FakeCluster';
 import { TrafficCounts } from './fakeApi/Traffic';
 import { Options } from './options';
@@ -11,6 +10,8 @@ import { Child, startChild } from './processes/startChild';
 
 /** How many Consul apps fail, each with one viewer. */
 export const FAILING_APPS = 9;
+
+const TOKENS = 10;
 
 /** A running Backstage backend. */
 export class Backend {
@@ -61,7 +62,7 @@ export class Backend {
 
 /** A fake API server and the backends that read it, each in its own process. */
 export class Rig {
-  /** One per viewer. */
+  /** Service tokens, one per viewer. */
   readonly tokens: string[];
 
   private constructor(
@@ -70,8 +71,9 @@ export class Rig {
     private readonly apiServer: Child,
     readonly apiServerUrl: string,
   ) {
-    const length = Math.max(FAILING_APPS, ...options.viewers);
-    this.tokens = Array.from({ length }, () => randomBytes(16).toString('hex'));
+    this.tokens = Array.from({ length: TOKENS }, () =>
+      randomBytes(16).toString('hex'),
+    );
   }
 
   /** Runs `work` with a cluster of this size. */
@@ -99,7 +101,11 @@ export class Rig {
   async withBackend<T>(
     side: Side,
     work: (backend: Backend) => Promise<T>,
-    { config, replicaOf }: { config?: JsonObject; replicaOf?: Backend } = {},
+    {
+      config,
+      users,
+      replicaOf,
+    }: Pick<BackendSettings, 'config' | 'users'> & { replicaOf?: Backend } = {},
   ): Promise<T> {
     const { apiServerUrl, tokens } = this;
     const directory = replicaOf
@@ -108,7 +114,7 @@ export class Rig {
     await this.resetCounts();
     const child = startChild(join(__dirname, 'backend', 'main.ts'), side);
     try {
-      const settings = { side, apiServerUrl, tokens, directory, config };
+      const settings = { side, apiServerUrl, tokens, directory, config, users };
       const url = await child.call('start', settings);
       return await work(
         new Backend(

@@ -1,9 +1,4 @@
 import { resolve } from 'node:path';
-import {
-  baselineCores,
-  baselineTraffic,
-  withBaseline,
-} from './measures/baseline';
 import { measureBrowser } from './measures/browser';
 import { measureBundle } from './measures/bundle';
 import { measureChanges } from './measures/changes';
@@ -27,11 +22,12 @@ import { measurePatroni } from './measures/patroni';
 import { measureQueries } from './measures/queries';
 import { measureSlowApiServer } from './measures/slowApiServer';
 import { measureSnapshots } from './measures/snapshots';
+import { measureViewers } from './measures/viewers';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
 import { counted, judge, Result } from './results/Result';
 import { write } from './results/write';
-import { FAILING_APPS, Rig } from './Rig';
+import { Rig } from './Rig';
 
 const checkout = resolve(__dirname, '..');
 
@@ -74,13 +70,6 @@ async function measureSharedBackend(run: Run, rig: Rig): Promise<Result[]> {
     ? await run.heapWithOneApp()
     : NaN;
   const baseline = run.includes('load') && (await measureBaselineLoad(rig));
-  const failingBaseline = run.includes('failing')
-    ? await withBaseline(rig, async backend => {
-        // Warms up the backend, so that its start is not counted.
-        await baselineTraffic(rig, backend, FAILING_APPS);
-        return baselineCores(rig, backend, FAILING_APPS);
-      })
-    : NaN;
   const parsing = run.includes('start') ? await parsingSeconds(rig) : NaN;
 
   return rig.withBackend('plugin', async backend => {
@@ -99,7 +88,7 @@ async function measureSharedBackend(run: Run, rig: Rig): Promise<Result[]> {
         const heap = await backend.heapMegabytes();
         return [
           ...results,
-          addedHeapRow('after all viewers', apps, heap - oneAppHeap),
+          addedHeapRow('with a viewer', apps, heap - oneAppHeap),
           {
             id: 'B6',
             measure: 'whole backend heap',
@@ -114,9 +103,7 @@ async function measureSharedBackend(run: Run, rig: Rig): Promise<Result[]> {
     }
     await run.measure('changes', () => measureChanges(rig, backend));
     // Last, because the apps do not recover.
-    await run.measure('failing', () =>
-      measureFailing(rig, backend, failingBaseline),
-    );
+    await run.measure('failing', () => measureFailing(rig, backend));
     return [];
   });
 }
@@ -132,6 +119,7 @@ async function main(): Promise<number> {
       ),
     );
   }
+  await run.measure('viewers', () => measureViewers(options));
   await run.measure('slow', () => measureSlowApiServer(options));
   await run.measure('other-pods', () => measureOtherPods(options));
   await run.measure('patroni', () => measurePatroni(options));
@@ -151,7 +139,7 @@ async function main(): Promise<number> {
   );
   console.log(`\n${toText(results)}\n\n${toCsv(results)}\n`);
   if (options.write && run.failedSteps.length === 0) {
-    console.log(`# written: ${await write(checkout, results, options)}`);
+    console.log(`# written: ${await write(checkout, results)}`);
   }
   const missed = results.filter(result => judge(result) === 'no');
   for (const { id, measure, size } of missed) {

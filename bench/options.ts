@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 const MEASURES = [
   'start',
   'load',
+  'viewers',
   'changes',
   'failing',
   'slow',
@@ -26,8 +27,8 @@ export interface Options {
   apps: number;
   /** How many of them run Consul and are probed. */
   consulApps: number;
-  /** Numbers of viewers of the same app. */
-  viewers: number[];
+  /** The most viewers of different apps. */
+  viewers: number;
   /** How long the steady state is observed for each number of viewers. */
   windowSeconds: number;
   measures: ReadonlySet<Measure>;
@@ -43,7 +44,7 @@ export function parseOptions(argv: string[]): Options {
     options: {
       apps: { type: 'string', default: '1000' },
       consul: { type: 'string', default: '20' },
-      viewers: { type: 'string', default: '1,10,100' },
+      viewers: { type: 'string', default: '100' },
       window: { type: 'string', default: '60' },
       only: { type: 'string' },
       profile: { type: 'string' },
@@ -59,7 +60,7 @@ export function parseOptions(argv: string[]): Options {
   return {
     apps,
     consulApps: Math.min(apps, whole(values.consul, '--consul')),
-    viewers: values.viewers.split(',').map(each => whole(each, '--viewers')),
+    viewers: whole(values.viewers, '--viewers'),
     windowSeconds: whole(values.window, '--window'),
     measures: new Set(values.only?.split(',').map(measureNamed) ?? MEASURES),
     profile: values.profile,

@@ -5,7 +5,7 @@ import {
   AppListView,
   AppStreamMessage,
 } from '@stateful-apps/backstage-plugin-common';
-import { CLUSTER, VIEWED_APP, VIEWED_ENTITY } from './config';
+import { CLUSTER, entityOf, VIEWED_APP } from './config';
 
 /** The API path of the Consul app in a namespace. */
 export function appPath(namespace = VIEWED_APP): string {
@@ -46,11 +46,12 @@ export async function listFleet(
 export async function refreshKubernetesTab(
   base: string,
   token: string,
+  name = VIEWED_APP,
 ): Promise<string> {
   await fetchText(`${base}/api/kubernetes/clusters`, token);
-  return fetchText(`${base}/api/kubernetes/services/${VIEWED_APP}`, token, {
+  return fetchText(`${base}/api/kubernetes/services/${name}`, token, {
     auth: {},
-    entity: VIEWED_ENTITY,
+    entity: entityOf(name),
   });
 }
 
@@ -74,8 +75,7 @@ export async function streamLines(
 }
 
 /**
- * Holds an app's event stream, as a browser with this plugin's tab does.
- * Returns a function that closes it.
+ * Holds an app's event stream. Returns a function that closes it.
  */
 export function openViewer(
   base: string,

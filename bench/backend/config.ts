@@ -13,6 +13,8 @@ export interface BackendSettings {
   tokens: string[];
   /** An empty directory for the database and the entity file. */
   directory: string;
+  /** Enables sign-in and the policy. Each user owns the entity and the app in the namespace of that name. */
+  users?: string[];
   /** More top-level sections of the config. */
   config?: JsonObject;
 }
@@ -22,28 +24,38 @@ export const CLUSTER = 'bench';
 /** The namespace and entity name of the app that viewers have open. */
 export const VIEWED_APP = 'app-00000';
 
-export const VIEWED_ENTITY = {
-  apiVersion: 'backstage.io/v1alpha1',
-  kind: 'Component',
-  metadata: {
-    name: VIEWED_APP,
-    namespace: 'default',
-    annotations: {
-      'backstage.io/kubernetes-id': VIEWED_APP,
-      'stateful-apps.io/statefulset': `${VIEWED_APP}/consul`,
+/** The entity of the app in a namespace. */
+export function entityOf(name: string): JsonObject {
+  return {
+    apiVersion: 'backstage.io/v1alpha1',
+    kind: 'Component',
+    metadata: {
+      name,
+      namespace: 'default',
+      annotations: { 'backstage.io/kubernetes-id': name },
     },
-  },
-  spec: { type: 'service', lifecycle: 'production', owner: 'guests' },
+    spec: { type: 'service', lifecycle: 'production', owner: name },
+  };
+}
+
+const WITH_USERS = {
+  auth: { providers: { bench: {} } },
+  permission: { enabled: true },
+  statefulApps: { ownership: { fromKubernetesId: true } },
 };
 
-/** The same configuration for both sides: one cluster, one entity, a real database. */
+/** The same configuration for both sides: one cluster, the viewed entities, a real database. */
 export function configFor(
-  { apiServerUrl, tokens, directory, config }: BackendSettings,
+  { apiServerUrl, tokens, directory, config, users }: BackendSettings,
   port: number,
 ): JsonObject {
   const entities = join(directory, 'entities.yaml');
-  writeFileSync(entities, stringify(VIEWED_ENTITY));
+  writeFileSync(
+    entities,
+    (users ?? [VIEWED_APP]).map(it => stringify(entityOf(it))).join('---\n'),
+  );
   return {
+    ...(users && WITH_USERS),
     ...config,
     app: { baseUrl: `http://127.0.0.1:${port}` },
     backend: {
@@ -60,7 +72,11 @@ export function configFor(
         })),
       },
     },
-    catalog: { locations: [{ type: 'file', target: entities }] },
+    catalog: {
+      locations: [{ type: 'file', target: entities }],
+      // Its periodic work would count as the viewers'.
+      processingInterval: { hours: 1 },
+    },
     kubernetes: {
       serviceLocatorMethod: { type: 'multiTenant' },
       clusterLocatorMethods: [

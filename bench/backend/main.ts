@@ -9,9 +9,11 @@ import {
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
 import { ConfigReader } from '@backstage/config';
+import { createStatefulAppsPolicyModule } from '@stateful-apps/backstage-plugin-node';
 import { freePort } from '../../scripts/lib/ports.mjs';
 import { handleCalls } from '../processes/handleCalls';
 import { BackendSettings, configFor } from './config';
+import { signInModule } from './signIn';
 
 /** The plugin's database writes, except those of the trends and of Backstage's own tables. */
 let writes = 0;
@@ -47,6 +49,18 @@ async function start(settings: BackendSettings): Promise<string> {
   );
   backend.add(import('@backstage/plugin-catalog-backend'));
   backend.add(import('@backstage/plugin-kubernetes-backend'));
+  if (settings.users) {
+    backend.add(import('@backstage/plugin-auth-backend'));
+    backend.add(signInModule);
+    backend.add(import('@backstage/plugin-permission-backend'));
+    backend.add(
+      createStatefulAppsPolicyModule({
+        adminGroups: [],
+        fallback: 'allow-all',
+        allowKubernetesTab: true,
+      }),
+    );
+  }
   if (settings.side === 'plugin') {
     backend.add(writeCounter);
     backend.add(import('@stateful-apps/backstage-plugin-backend'));

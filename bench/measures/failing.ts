@@ -15,7 +15,6 @@ const CORES = 0.1;
 export async function measureFailing(
   rig: Rig,
   backend: Backend,
-  baselineCores: number,
 ): Promise<Result[]> {
   const length = Math.min(FAILING_APPS, rig.size.consulApps);
   const states = Array.from({ length }, () => 'no view');
@@ -50,8 +49,6 @@ export async function measureFailing(
         ...row,
         measure: `CPU, ${name}`,
         unit: 'cores',
-        baseline: baselineCores,
-        isUnlike: true,
         plugin: cores,
         goal: { atMost: CORES },
       },

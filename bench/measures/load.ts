@@ -1,118 +1,117 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { appPath, fetchText, openViewer } from '../backend/clients';
-import { counted, Goal, Result } from '../results/Result';
+import {
+  appPath,
+  fetchText,
+  openViewer,
+  refreshKubernetesTab,
+} from '../backend/clients';
+import { TrafficCounts } from '../fakeApi/Traffic';
+import { counted, Result } from '../results/Result';
 import { Backend, Rig } from '../Rig';
-import { baselineCores, baselineTraffic, withBaseline } from './baseline';
+import { untilReady } from '../untilReady';
 
 /** Watches are renewed at most this often, which is longer than the window. */
 const SHORTEST_WATCH_MINUTES = 5;
 /** New apps are probed more often at first. */
 const SETTLE_MS = 25_000;
+/** The Kubernetes plugin's tab refreshes this often. */
+const REFRESH_SECONDS = 10;
+
+/** API server traffic per minute. */
+export interface TrafficRate {
+  requests: number;
+  bytes: number;
+  /** Without member probes. */
+  objectRequests: number;
+  objectBytes: number;
+}
+
+export function perMinute(counts: TrafficCounts, seconds: number): TrafficRate {
+  const factor = 60 / seconds;
+  const objectRequests =
+    counts.objectRequests * factor +
+    counts.openWatches / SHORTEST_WATCH_MINUTES;
+  return {
+    requests: objectRequests + counts.probeRequests * factor,
+    bytes: counts.bytes * factor,
+    objectRequests,
+    objectBytes: (counts.bytes - counts.probeBytes) * factor,
+  };
+}
 
 /** The Kubernetes plugin's figures for the rows of `measureLoad`. */
 export interface BaselineLoad {
-  /** Per minute, by number of viewers. */
-  traffic: Map<number, { requests: number; bytes: number }>;
+  traffic: TrafficRate;
   firstPaint: string;
-  /** With the first number of viewers. */
-  cores: number;
   heap: number;
 }
 
-export async function measureBaselineLoad(rig: Rig): Promise<BaselineLoad> {
-  const { viewers } = rig.options;
-  return withBaseline(rig, async (backend, firstPaint) => {
-    const traffic: BaselineLoad['traffic'] = new Map();
-    for (const count of viewers) {
-      traffic.set(count, await baselineTraffic(rig, backend, count));
-    }
-    const cores = await baselineCores(rig, backend, viewers[0]);
-    const heap = await backend.heapMegabytes();
-    return { traffic, firstPaint, cores, heap };
+/** Refreshes share nothing, so one stands for all. */
+export function measureBaselineLoad(rig: Rig): Promise<BaselineLoad> {
+  return rig.withBackend('baseline', async backend => {
+    const refresh = () => refreshKubernetesTab(backend.url, rig.tokens[0]);
+    const firstPaint = await untilReady(60_000, refresh);
+    await rig.resetCounts();
+    await refresh();
+    const traffic = perMinute(await rig.counts(), REFRESH_SECONDS);
+    return { traffic, firstPaint, heap: await backend.heapMegabytes() };
   });
 }
 
-/** Observes the steady state in real time, once for each number of viewers. */
+/** Observes the steady state in real time, with one app's stream open. */
 export async function measureLoad(
   rig: Rig,
   backend: Backend,
   baseline: BaselineLoad,
 ): Promise<Result[]> {
-  const { viewers, windowSeconds, apps, consulApps } = rig.options;
-  const results: Result[] = [];
+  const { windowSeconds, apps, consulApps } = rig.options;
   await sleep(SETTLE_MS);
-  for (const count of viewers) {
-    const open = await Promise.all(
-      rig.tokens.slice(0, count).map(token => openViewer(backend.url, token)),
-    );
-    await rig.resetCounts();
-    const cores = await backend.profile(`load-${count}`, () =>
-      backend.coresDuring(() => sleep(windowSeconds * 1000)),
-    );
-    results.push(...(await trafficRows(rig, count, baseline)));
-    for (const close of open) close();
-    if (count !== viewers[0]) continue;
-    results.push({
+  const close = await openViewer(backend.url, rig.tokens[0]);
+  await rig.resetCounts();
+  const cores = await backend.profile('load', () =>
+    backend.coresDuring(() => sleep(windowSeconds * 1000)),
+  );
+  const traffic = perMinute(await rig.counts(), windowSeconds);
+  close();
+  return [
+    ...trafficRows(traffic, baseline.traffic),
+    {
       id: 'B7',
       measure: 'CPU, all apps healthy',
       size: `${counted(apps, 'StatefulSet')}, ${consulApps} of them Consul`,
       unit: 'cores',
-      baseline: baseline.cores,
-      isUnlike: true,
       plugin: cores,
-    });
-  }
-  return [...results, ...(await payloadRows(rig, backend, baseline))];
+    },
+    ...(await payloadRows(rig, backend, baseline)),
+  ];
 }
 
-async function trafficRows(
-  rig: Rig,
-  viewers: number,
-  baseline: BaselineLoad,
-): Promise<Result[]> {
-  const counts = await rig.counts();
-  const perMinute = 60 / rig.options.windowSeconds;
-  const objectRequests =
-    counts.objectRequests * perMinute +
-    counts.openWatches / SHORTEST_WATCH_MINUTES;
-  const allRequests = objectRequests + counts.probeRequests * perMinute;
-  const theirs = baseline.traffic.get(viewers)!;
-  const size = counted(viewers, 'viewer');
+function trafficRows(ours: TrafficRate, theirs: TrafficRate): Result[] {
+  const size = counted(1, 'viewer');
   const requests = { id: 'B1', size, unit: '1/min', baseline: theirs.requests };
   const bytes = { id: 'B3', size, unit: 'B/min', baseline: theirs.bytes };
   return [
     {
       ...requests,
       measure: 'API server requests, with member probes',
-      plugin: allRequests,
+      plugin: ours.requests,
       goal: { ratioAtLeast: 1 },
     },
     {
       ...requests,
       measure: 'lists and watches only',
-      plugin: objectRequests,
-      goal: objectRequestGoal(viewers),
+      plugin: ours.objectRequests,
+      goal: { atMost: 10, required: true },
     },
     {
       ...bytes,
       measure: 'API server bytes, with member probes',
-      plugin: counts.bytes * perMinute,
+      plugin: ours.bytes,
       goal: { ratioAtLeast: 1 },
     },
-    {
-      ...bytes,
-      measure: 'lists and watches only',
-      plugin: (counts.bytes - counts.probeBytes) * perMinute,
-      goal: viewers >= 10 ? { ratioAtLeast: 100 } : undefined,
-    },
+    { ...bytes, measure: 'lists and watches only', plugin: ours.objectBytes },
   ];
-}
-
-function objectRequestGoal(viewers: number): Goal {
-  if (viewers >= 100) return { ratioAtLeast: 900, required: true };
-  if (viewers >= 10) return { ratioAtLeast: 100, required: true };
-  return { atMost: 10, required: true };
 }
 
 async function payloadRows(
@@ -150,6 +149,8 @@ async function payloadRows(
       ...fleet,
       measure: 'fleet, first page, gzip',
       plugin: gzipSync(page).length,
+      // Each row has the sentence of its protection, and rows mostly share it.
+      goal: { atMost: 2000, required: true },
     },
   ];
 }

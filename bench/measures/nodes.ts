@@ -38,57 +38,54 @@ async function refresh(
 export function measureNodes(options: Options): Promise<Result[]> {
   const { apps, consulApps } = options;
   const nodes = nodesFor(apps);
-  return Rig.with(
-    { apps, consulApps, nodes },
-    { ...options, viewers: [VIEWERS] },
-    rig =>
-      rig.withBackend('plugin', async backend => {
-        await coldStart(rig, backend);
-        const row = async (
-          name: string,
-          viewers: number,
-          change?: (round: number) => Promise<unknown>,
-        ): Promise<Result> => {
-          const times: number[] = [];
-          while (times.length < REFRESHES) {
-            await change?.(times.length);
-            // The assessments after a change are not part of a request.
-            await sleep(SETTLE_MS);
-            times.push(await refresh(rig, backend, viewers));
-          }
-          times.sort((a, b) => a - b);
-          return {
-            id: 'B20',
-            measure: `Nodes page, CPU time per 15 s, ${name}`,
-            size: `${counted(apps, 'StatefulSet')}, ${counted(nodes, 'node')}, ${counted(viewers, 'viewer')}`,
-            unit: 'ms',
-            plugin: percentile(times, 0.5),
-          };
+  return Rig.with({ apps, consulApps, nodes }, options, rig =>
+    rig.withBackend('plugin', async backend => {
+      await coldStart(rig, backend);
+      const row = async (
+        name: string,
+        viewers: number,
+        change?: (round: number) => Promise<unknown>,
+      ): Promise<Result> => {
+        const times: number[] = [];
+        while (times.length < REFRESHES) {
+          await change?.(times.length);
+          // The assessments after a change are not part of a request.
+          await sleep(SETTLE_MS);
+          times.push(await refresh(rig, backend, viewers));
+        }
+        times.sort((a, b) => a - b);
+        return {
+          id: 'B20',
+          measure: `Nodes page, CPU time per 15 s, ${name}`,
+          size: `${counted(apps, 'StatefulSet')}, ${counted(nodes, 'node')}, ${counted(viewers, 'viewer')}`,
+          unit: 'ms',
+          plugin: percentile(times, 0.5),
         };
-        const toggleSome = (round: number) =>
-          Promise.all(
-            Array.from({ length: Math.ceil(apps / 100) }, (_, at) =>
-              rig.setReady(apps - 1 - at, 0, round % 2 === 1),
-            ),
-          );
-        // Warms up the backend, so that compilation is not counted.
-        await refresh(rig, backend, VIEWERS);
-        const all = await row('a node changes', 1, () => rig.labelNode());
-        const share = (factor: number) => ({
-          goal: { atMost: Math.round(factor * all.plugin) },
-        });
-        return [
-          all,
-          {
-            ...(await backend.profile('nodes', () => row('no change', 1))),
-            ...share(0.1),
-          },
-          { ...(await row('no change', VIEWERS)), ...share(1.5) },
-          {
-            ...(await row('1% of the apps change', 1, toggleSome)),
-            ...share(0.2),
-          },
-        ];
-      }),
+      };
+      const toggleSome = (round: number) =>
+        Promise.all(
+          Array.from({ length: Math.ceil(apps / 100) }, (_, at) =>
+            rig.setReady(apps - 1 - at, 0, round % 2 === 1),
+          ),
+        );
+      // Warms up the backend, so that compilation is not counted.
+      await refresh(rig, backend, VIEWERS);
+      const all = await row('a node changes', 1, () => rig.labelNode());
+      const share = (factor: number) => ({
+        goal: { atMost: Math.round(factor * all.plugin) },
+      });
+      return [
+        all,
+        {
+          ...(await backend.profile('nodes', () => row('no change', 1))),
+          ...share(0.1),
+        },
+        { ...(await row('no change', VIEWERS)), ...share(1.5) },
+        {
+          ...(await row('1% of the apps change', 1, toggleSome)),
+          ...share(0.2),
+        },
+      ];
+    }),
   );
 }

@@ -18,7 +18,7 @@ export type Goal = (
   /** The baseline's figure divided by this plugin's. */
   | { ratioAtLeast: number }
 ) & {
-  /** Missing the goal fails the run. Only for figures that do not depend on the host. */
+  /** Missing the goal fails the run. Only for ratios, and figures that do not depend on the host. */
   required?: boolean;
 };
 

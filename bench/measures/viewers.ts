@@ -1,0 +1,204 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fetchText } from '../backend/clients';
+import { Side } from '../backend/config';
+import {
+  CloseTab,
+  openKubernetesTab,
+  openStatefulTab,
+  OpenTab,
+  signIn,
+  Viewer,
+} from '../backend/tabs';
+import { namespaceOf } from '../fakeApi/FakeCluster';
+import { Options } from '../options';
+import { counted, Result } from '../results/Result';
+import { Backend, Rig } from '../Rig';
+import { untilReady } from '../untilReady';
+import { coldStart } from './coldStart';
+import { perMinute, TrafficRate } from './load';
+
+/** Spreads the polls of many viewers evenly over ten seconds. */
+const OPENING_GAP_MS = 100;
+const WARM_UP_MS = 20_000;
+const CATALOG_TIMEOUT_MS = 180_000;
+
+type Kind = 'plain' | 'Consul';
+
+interface Sample extends TrafficRate {
+  cores: number;
+  heap: number;
+}
+
+/** Observes a backend while each of these users has its tab open. */
+type Observe = (names: string[], warmUpMs?: number) => Promise<Sample>;
+
+/** The cluster starts with one Consul app for each viewer. */
+function namesOf(
+  options: Options,
+  kind: Kind,
+  length = options.viewers,
+): string[] {
+  const first = kind === 'Consul' ? 0 : options.viewers;
+  return Array.from({ length }, (_, at) => namespaceOf(first + at));
+}
+
+/** Runs `work` with a cluster and a backend in which every user's tab works. */
+function withSide<T>(
+  side: Side,
+  options: Options,
+  work: (observe: Observe) => Promise<T>,
+): Promise<T> {
+  const openTab = side === 'plugin' ? openStatefulTab : openKubernetesTab;
+  const users = [...namesOf(options, 'Consul'), ...namesOf(options, 'plain')];
+  const { apps, viewers: consulApps, windowSeconds: seconds } = options;
+  if (apps < users.length)
+    throw new Error('--apps must be at least twice --viewers.');
+  const size = { apps, consulApps };
+  return Rig.with(size, options, rig =>
+    rig.withBackend(
+      side,
+      async backend => {
+        if (side === 'plugin') await coldStart(rig, backend);
+        await untilCataloged(rig, backend, users.length);
+        const viewers = new Map<string, Viewer>();
+        for (const name of users)
+          viewers.set(name, await signIn(backend.url, name));
+        return work(async (names, warmUpMs = 0) => {
+          const present = names.map(name => viewers.get(name)!);
+          const close = await openAll(openTab, backend, present);
+          await sleep(warmUpMs);
+          await rig.resetCounts();
+          const cores = await backend.profile(
+            `viewers-${side}-${names.length}-${names[0]}`,
+            () => backend.coresDuring(() => sleep(seconds * 1000)),
+          );
+          const traffic = perMinute(await rig.counts(), seconds);
+          const heap = await backend.heapMegabytes();
+          await close();
+          console.log(
+            `# ${side}, ${counted(names.length, 'viewer')}: ${cores.toFixed(3)} cores`,
+          );
+          return { ...traffic, cores, heap };
+        });
+      },
+      { users },
+    ),
+  );
+}
+
+function untilCataloged(rig: Rig, { url }: Backend, count: number) {
+  const query = 'filter=kind=component&fields=kind';
+  const check = async () => {
+    const { length } = JSON.parse(
+      await fetchText(`${url}/api/catalog/entities?${query}`, rig.tokens[0]),
+    );
+    if (length < count) throw new Error(`The catalog has ${length} entities.`);
+  };
+  return untilReady(CATALOG_TIMEOUT_MS, check, 1_000);
+}
+
+async function openAll(
+  openTab: OpenTab,
+  { url }: Backend,
+  viewers: Viewer[],
+): Promise<CloseTab> {
+  const tabs: CloseTab[] = [];
+  for (const viewer of viewers) {
+    const [tab] = await Promise.all([
+      // An app's owner is known up to 30 seconds after the catalog has its entity.
+      untilReady(CATALOG_TIMEOUT_MS, () => openTab(url, viewer), 1_000),
+      sleep(OPENING_GAP_MS),
+    ]);
+    tabs.push(tab);
+  }
+  return async () => void (await Promise.all(tabs.map(close => close())));
+}
+
+/** This plugin's sample and the Kubernetes plugin's. */
+type Pair = [ours: Sample, theirs: Sample];
+
+function viewerRows(
+  { viewers }: Options,
+  kind: Kind,
+  count: number,
+  [ours, theirs]: Pair,
+  [ourIdle, theirIdle]: Pair,
+): Result[] {
+  const size = `${counted(count, 'viewer')} of different ${kind} apps`;
+  const row = (measure: string, unit: string, key: keyof Sample): Result => ({
+    ...{ id: 'B22', measure, size, unit },
+    baseline: theirs[key],
+    plugin: ours[key],
+  });
+  const added = (name: string, unit: string, key: keyof Sample): Result => ({
+    ...row(`added ${name}`, unit, key),
+    baseline: theirs[key] - theirIdle[key],
+    plugin: ours[key] - ourIdle[key],
+  });
+  const isMany = count === viewers;
+  const cpu = added('CPU', 'cores', 'cores');
+  const rows = [
+    isMany
+      ? { ...cpu, goal: { ratioAtLeast: 2, required: kind === 'plain' } }
+      : cpu,
+    row('API server requests', '1/min', 'requests'),
+    row('API server bytes', 'B/min', 'bytes'),
+  ];
+  if (!isMany) return rows;
+  return [
+    ...rows,
+    {
+      ...row('lists and watches only', '1/min', 'objectRequests'),
+      goal: { ratioAtLeast: 9 * count, required: true },
+    },
+    { ...added('heap', 'MB', 'heap'), isUnlike: true },
+  ];
+}
+
+function idleRows({ apps, viewers }: Options, [ours, theirs]: Pair): Result[] {
+  const size = `${counted(apps, 'StatefulSet')}, ${viewers} of them Consul`;
+  const row = (name: string, unit: string, key: keyof Sample): Result => ({
+    ...{ id: 'B22', measure: `${name} without viewers`, size, unit },
+    baseline: theirs[key],
+    isUnlike: true,
+    plugin: ours[key],
+  });
+  return [
+    row('CPU', 'cores', 'cores'),
+    row('API server requests', '1/min', 'requests'),
+    row('API server bytes', 'B/min', 'bytes'),
+    row('whole backend heap', 'MB', 'heap'),
+  ];
+}
+
+/**
+ * Measures signed-in viewers of different apps. Both sides run at the same
+ * time, so other work on the host affects them alike.
+ */
+export function measureViewers(options: Options): Promise<Result[]> {
+  return withSide('baseline', options, theirs =>
+    withSide('plugin', options, async ours => {
+      const both = (count: number, warmUpMs?: number): Promise<Pair> => {
+        const names = namesOf(options, 'plain', count);
+        return Promise.all([ours(names, warmUpMs), theirs(names, warmUpMs)]);
+      };
+      const most = options.viewers;
+      const tenth = Math.ceil(most / 10);
+      const many = await both(most, WARM_UP_MS);
+      const few = await both(tenth);
+      // Late, so that no work of the start is subtracted.
+      const idle = await both(0);
+      // Last, because an app is probed more often for a while after its viewer leaves.
+      const fewConsul = await ours(namesOf(options, 'Consul', tenth));
+      const manyConsul = await ours(namesOf(options, 'Consul'));
+      // The Kubernetes plugin treats all apps alike.
+      return [
+        ...idleRows(options, idle),
+        ...viewerRows(options, 'plain', tenth, few, idle),
+        ...viewerRows(options, 'plain', most, many, idle),
+        ...viewerRows(options, 'Consul', tenth, [fewConsul, few[1]], idle),
+        ...viewerRows(options, 'Consul', most, [manyConsul, many[1]], idle),
+      ];
+    }),
+  );
+}
