@@ -117,7 +117,7 @@ describe("the polls of an entity's apps", () => {
     });
     await untilListed(mockCredentials.service.header(), 'anns,bobs');
     asked = [];
-    expect(await poll(ANN)).toEqual(['anns']);
+    await untilListed(ANN, 'anns');
   });
 
   afterEach(() => plugin.stop());
@@ -154,8 +154,12 @@ describe("the polls of an entity's apps", () => {
 
   it('lend their decision to no other request', async () => {
     denied = ['user:default/ann'];
-    for (const path of ['/apps', '/apps/one/course/anns'])
-      await request(plugin.url).get(path).set('authorization', ANN).expect(403);
+    for (const path of ['/apps', '/apps/one/course/anns']) {
+      const { status } = await request(plugin.url)
+        .get(path)
+        .set('authorization', ANN);
+      expect(status).toBe(403);
+    }
   });
 
   it('show a corrected annotation at once, and any change to a service', async () => {
