@@ -96,7 +96,8 @@ function OfferButton(
   return (
     <Button
       {...look}
-      aria-label={label && name}
+      // Voice control finds a button by its visible text.
+      aria-label={label && (name.includes(label) ? name : `${label}: ${name}`)}
       onClick={() => show({ request })}
     >
       {t('repair.opens', { what: label ?? name })}

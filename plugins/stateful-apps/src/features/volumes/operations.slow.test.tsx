@@ -70,7 +70,9 @@ describe('volume operations', () => {
   it('opens the copy of one replica', async () => {
     const backend = show('/?tab=volumes', withSnapshots);
     await user.click(
-      await screen.findByLabelText('Restore first of web-1 into a copy'),
+      await screen.findByLabelText(
+        'Open a copy: Restore first of web-1 into a copy',
+      ),
     );
     await waitFor(() =>
       expect(backend.plansAsked).toContain(
