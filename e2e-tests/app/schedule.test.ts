@@ -1,33 +1,96 @@
+import { AppBoard } from './support/AppBoard';
 import { ClusterApi } from './support/ClusterApi';
+import { giveReason } from './support/consent';
+import { scheduleNightly } from './support/scheduleNightly';
 import { expect, test } from './support/test';
 
-test.setTimeout(180_000);
+test.setTimeout(240_000);
+
+const PHONE = { width: 390, height: 844 };
 
 test.afterAll(() => ClusterApi.create().removeSchedule('course', 'web'));
 
-test('an app gets a schedule from the dialog, and turns Protected', async ({
+test("the fleet's dialog says what the storage lacks, and saves nothing", async ({
   open,
   page,
   expectAccessible,
 }) => {
   const dialog = page.getByRole('dialog');
+  const save = dialog.getByRole('button', { name: 'Save' });
   const row = page.getByRole('row').filter({
     has: page.getByRole('link', { name: 'web', exact: true }),
   });
-  await open('/stateful-apps');
-  await expect(row).toContainText('Unprotected');
-  await row.getByRole('button', { name: 'Set a schedule' }).click();
-  await expect(dialog).toContainText('deleting the namespace deletes them');
-  await expectAccessible();
+  await ClusterApi.create().withoutSnapshotClass(async () => {
+    await open('/stateful-apps');
+    await expect(row.getByTitle(/no VolumeSnapshotClass/)).toHaveText(
+      'Unprotected',
+    );
+    await row.getByRole('button', { name: 'Set a schedule' }).click();
+    await expect(dialog.getByRole('alert')).toContainText(
+      'has no VolumeSnapshotClass',
+    );
+    await expect(save).toBeDisabled();
+    await expectAccessible();
+    await page.setViewportSize(PHONE);
+    await expect(save).toBeInViewport({ ratio: 1 });
+  });
+});
 
-  const size = page.viewportSize()!;
-  await page.setViewportSize({ width: 390, height: 844 });
-  const save = dialog.getByRole('button', { name: 'Save' });
-  await expect(save).toBeInViewport({ ratio: 1 });
-  await page.setViewportSize(size);
+test('an app gets a schedule, and its snapshot opens as a copy', async ({
+  open,
+  page,
+  expectAccessible,
+}) => {
+  const cluster = ClusterApi.create();
+  const board = new AppBoard(page, 'web');
+  const dialog = page.getByRole('dialog');
+  const command = board.root.getByText(
+    'kubectl -n course exec -it web-copy -- sh',
+    { exact: true },
+  );
+  const approve = async (name: RegExp) => {
+    await giveReason(dialog, 'web', "Last night's page");
+    await dialog.getByRole('button', { name }).click();
+    await expect(dialog).toHaveCount(0);
+  };
 
-  await save.click();
-  // A protected row has no button, so its dialog closes too.
-  await expect(dialog).toHaveCount(0, { timeout: 120_000 });
-  await expect(row).toContainText('Protected');
+  await test.step('the schedule makes it Protected', async () => {
+    await open('/stateful-apps/practice/course/web');
+    await expect(board.root.last()).toContainText('No snapshots are scheduled');
+    await scheduleNightly(page);
+    await expect(board.root.last()).toContainText('lost with the namespace');
+  });
+
+  await test.step('the copy has its command and its expiry', async () => {
+    const name = /of web-1 into a copy$/;
+    await board.tab('Volumes').click();
+    await board.root.getByRole('button', { name }).click();
+    await approve(name);
+    await expect(command).toBeVisible();
+    await expect(board.root.last()).toContainText(
+      /Pod web-copy has the data of web-1 from auto-\S+ It expires at \d/,
+    );
+    await cluster.getPod('course', 'web-copy');
+    await expectAccessible();
+    await page.setViewportSize(PHONE);
+    await command.scrollIntoViewIfNeeded();
+    await expect(command).toBeInViewport({ ratio: 1 });
+  });
+
+  await test.step('its deletion leaves no pod', async () => {
+    await board.root.getByRole('button', { name: 'Delete the copy' }).click();
+    await expect(dialog).toContainText('Only what you saved in the copy');
+    await approve(/^Delete the copy/);
+    await expect(command).toHaveCount(0);
+    await expect(() =>
+      expect(cluster.getPod('course', 'web-copy')).rejects.toThrow('404'),
+    ).toPass();
+  });
+
+  await test.step('the fleet shows the same state', async () => {
+    await open('/stateful-apps?protection=protected&kind=web');
+    await expect(page.getByTitle(/^Scheduled snapshots/)).toHaveText(
+      'Protected',
+    );
+  });
 });

@@ -113,6 +113,21 @@ export class ClusterApi {
     );
   }
 
+  /** Deletes the VolumeSnapshotClass for the duration of a check. */
+  async withoutSnapshotClass(check: () => Promise<void>): Promise<void> {
+    const classes = '/apis/snapshot.storage.k8s.io/v1/volumesnapshotclasses';
+    const saved = await this.request('GET', `${classes}/standard`);
+    await this.request('DELETE', `${classes}/standard`);
+    try {
+      await check();
+    } finally {
+      await this.request('POST', classes, {
+        ...saved,
+        metadata: { name: 'standard' },
+      });
+    }
+  }
+
   async replicas(namespace: string, name: string): Promise<number> {
     const set = await this.request(
       'GET',

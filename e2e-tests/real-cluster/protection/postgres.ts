@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { scheduleNightly } from '../../app/support/scheduleNightly';
+import { onAppPage } from '../backend/browser';
 import { OwnedApp } from '../disasters/OwnedApp';
 import { deploy, sql } from '../disasters/postgres';
 import { eventually } from '../settle';
@@ -36,8 +38,13 @@ export async function tableBroughtBack(app: OwnedApp): Promise<void> {
       assert.equal(protection?.state, 'unprotected', protection?.reason);
     });
   });
-  await app.step('a schedule makes it protected', async () => {
-    await app.operate({ repair: 'set-schedule', schedule: '0 2 * * *' });
+  await app.step('a schedule from the dialog makes it protected', async () => {
+    const { checkout } = app.run;
+    await onAppPage(
+      { checkout, api: app.backend.api },
+      app.ref,
+      scheduleNightly,
+    );
     snapshot = await eventually(
       150_000,
       async () => {
