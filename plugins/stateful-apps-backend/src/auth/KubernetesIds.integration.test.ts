@@ -31,3 +31,21 @@ it("lets no component that a created app describes claim another app's label", a
     ids.claimants('db', { cluster: 'one', namespace: 'shop', name: 'db' }),
   ).toMatchObject([{ entityRef: 'component:default/db' }]);
 });
+
+it('refreshes expired IDs together, although each is requested alone', async () => {
+  const catalog = catalogServiceMock();
+  const getEntities = jest.spyOn(catalog, 'getEntities');
+  const clock = new ManualClock();
+  const ids = new KubernetesIds({
+    catalog,
+    auth: mockServices.auth(),
+    clock,
+    logger: mockServices.logger.mock(),
+  });
+  const all = Array.from({ length: 100 }, (_, at) => `db-${at}`);
+  await ids.load(all);
+  await clock.advance(30_000);
+  getEntities.mockClear();
+  for (const id of all) await ids.load([id]);
+  expect(getEntities).toHaveBeenCalledTimes(2);
+});

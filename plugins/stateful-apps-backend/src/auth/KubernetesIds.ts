@@ -40,6 +40,7 @@ function claimantOf(entity: Entity): Claimant {
 /** Caches which entities claim each `backstage.io/kubernetes-id`. */
 export class KubernetesIds {
   readonly #known = new Map<string, { claimants: Claimant[]; at: number }>();
+  readonly #usedAt = new Map<string, number>();
   #loading: Promise<void> = Promise.resolve();
 
   constructor(
@@ -70,13 +71,22 @@ export class KubernetesIds {
   async #load(ids: string[]): Promise<void> {
     const { auth, catalog, clock, logger } = this.options;
     const now = clock.elapsed();
-    for (const [id, { at }] of this.#known) {
-      if (at + FORGET_MS <= now) this.#known.delete(id);
-    }
+    for (const id of ids) this.#usedAt.set(id, now);
     const isOld = (id: string) =>
       (this.#known.get(id)?.at ?? -Infinity) + MAX_AGE_MS <= now;
+    const due = new Set(ids.filter(isOld));
+    if (due.size === 0) return;
+    for (const [id, usedAt] of this.#usedAt) {
+      if (usedAt + FORGET_MS <= now) {
+        this.#usedAt.delete(id);
+        this.#known.delete(id);
+      } else if (due.size % BATCH > 0 && isOld(id)) {
+        // Fills the last batch, or each viewer's app would get its own request.
+        due.add(id);
+      }
+    }
     try {
-      for (const batch of chunk(ids.filter(isOld), BATCH)) {
+      for (const batch of chunk([...due], BATCH)) {
         const { items } = await catalog.getEntities(
           {
             filter: {
