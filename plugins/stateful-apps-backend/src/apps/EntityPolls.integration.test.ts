@@ -30,7 +30,7 @@ import { startPlugin } from '../__testUtils__/startPlugin';
 
 const ANN = mockCredentials.user.header('user:default/ann');
 const BOB = mockCredentials.user.header('user:default/bob');
-const MAX_AGE_MS = 25_000;
+const MAX_AGE_MS = 45_000;
 
 function component(name: string, owner: string): Entity {
   const annotations = { 'backstage.io/kubernetes-id': name };
@@ -144,7 +144,7 @@ describe("the polls of an entity's apps", () => {
   it.each([
     ['the permission is revoked', () => denied.push('user:default/ann'), 403],
     ['the entity is hidden', () => hiddenFrom.push('user:default/ann'), 404],
-  ])('are refused within 25 s after %s', async (_, revoke, status) => {
+  ])('are refused within 45 s after %s', async (_, revoke, status) => {
     revoke();
     await clock.advance(MAX_AGE_MS - 1_000);
     await poll(ANN);

@@ -3,8 +3,8 @@ import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 import { principalKey } from '../lib/http';
 
-/** Covers two of three polls, and is well below the minute in which a stream loses access. */
-const MAX_AGE_MS = 25_000;
+/** Covers four of five polls, and is below the minute in which a stream loses access. */
+const MAX_AGE_MS = 45_000;
 
 /**
  * Keeps an input of `GET /apps?entityRef=` between one user's polls, because
