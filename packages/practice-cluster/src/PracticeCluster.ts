@@ -2,6 +2,7 @@ import { Counters } from './http/Counters';
 import { Faults } from './http/Faults';
 import { Machines } from './kubelets/Machines';
 import { AccessToken } from './machinery/access/AccessToken';
+import { StandardUser } from './machinery/access/standardRules';
 import { PolicyRule } from './machinery/access/PolicyRule';
 import { Clock, ObjectStore, PodRuntime } from './types';
 
@@ -15,10 +16,6 @@ export interface PracticeWorld {
   /** Enables or disables the default world's storage provisioner. */
   setStorage?(on: boolean): void;
 }
-
-/** The users that every practice cluster has. */
-export type StandardUser =
-  'admin' | 'read' | 'probe' | 'create' | 'repair' | 'backup';
 
 export interface PracticeClusterOptions {
   /**

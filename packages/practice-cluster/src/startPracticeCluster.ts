@@ -7,11 +7,8 @@ import { writeKubeconfig } from './http/writeKubeconfig';
 import { AccessToken } from './machinery/access/AccessToken';
 import { STANDARD_RULES } from './machinery/access/standardRules';
 import { WatchCache } from './machinery/WatchCache';
-import {
-  PracticeCluster,
-  PracticeClusterOptions,
-  StandardUser,
-} from './PracticeCluster';
+import { PracticeCluster, PracticeClusterOptions } from './PracticeCluster';
+import { StandardUser } from './machinery/access/standardRules';
 
 const STANDARD_USERS: StandardUser[] = [
   'admin',

@@ -7,3 +7,4 @@
 export * from './__fixtures__';
 export * from './create/__testUtils__';
 export * from './repair/__testUtils__';
+export * from './__testUtils__/underSource';

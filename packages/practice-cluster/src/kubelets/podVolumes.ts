@@ -1,4 +1,4 @@
-import { claimNameOf } from '../controllers/storage/ephemeralClaims';
+import { claimNameOf } from '../machinery/claimNameOf';
 import { Volume } from '../programs/Volume';
 import { Clock, KubeObject, ObjectStore } from '../types';
 import { dataVolume } from './dataVolume';

@@ -3,7 +3,7 @@ import { timestamps } from '../clock/timestamps';
 import { EventRecorder } from '../controllers/EventRecorder';
 import { keyOf } from '../controllers/keyOf';
 import { splitKey } from '../controllers/splitKey';
-import { claimNameOf } from '../controllers/storage/ephemeralClaims';
+import { claimNameOf } from '../machinery/claimNameOf';
 import { storageNames } from '../controllers/storage/storageNames';
 import { Clock, KubeObject, ObjectStore, Random } from '../types';
 import { chooseNode } from './chooseNode';

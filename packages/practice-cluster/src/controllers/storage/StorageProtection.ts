@@ -2,7 +2,7 @@ import { Clock, KubeObject, ObjectStore } from '../../types';
 import { keyOf } from '../keyOf';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
-import { claimNameOf } from './ephemeralClaims';
+import { claimNameOf } from '../../machinery/claimNameOf';
 import { storageNames } from './storageNames';
 
 const CLAIMS = 'persistentvolumeclaims';

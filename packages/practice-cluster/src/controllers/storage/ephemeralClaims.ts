@@ -1,16 +1,10 @@
+import { claimNameOf } from '../../machinery/claimNameOf';
 import { Clock, KubeObject, ObjectStore } from '../../types';
 import { keyOf } from '../keyOf';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
 
 const CLAIMS = 'persistentvolumeclaims';
-
-/** The PVC behind a pod's volume, also a generic ephemeral one. */
-export function claimNameOf(pod: KubeObject, volume: any): string | undefined {
-  return volume.ephemeral
-    ? `${pod.metadata.name}-${volume.name}`
-    : volume.persistentVolumeClaim?.claimName;
-}
 
 /** Creates the PVC of each generic ephemeral volume. Its pod owns it, so it is deleted with that pod. */
 export function createEphemeralClaims(store: ObjectStore, clock: Clock): void {

@@ -1,5 +1,6 @@
 import { startPracticeCluster } from '../../startPracticeCluster';
-import { PracticeClusterOptions, StandardUser } from '../../PracticeCluster';
+import { StandardUser } from '../../machinery/access/standardRules';
+import { PracticeClusterOptions } from '../../PracticeCluster';
 import { createTestWorld } from './createTestWorld';
 
 /** Serves a test world with a manual clock, and adds request helpers. */

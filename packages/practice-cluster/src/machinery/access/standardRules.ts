@@ -1,5 +1,8 @@
-import type { StandardUser } from '../../PracticeCluster';
 import { PolicyRule } from './PolicyRule';
+
+/** The users that every practice cluster has. */
+export type StandardUser =
+  'admin' | 'read' | 'probe' | 'create' | 'repair' | 'backup';
 
 const READ = ['list', 'watch'];
 

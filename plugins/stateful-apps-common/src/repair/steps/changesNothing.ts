@@ -1,10 +1,8 @@
-import type { StepsWith } from './STEPS';
-
 /**
  * Repeats the steps with `change: 'none'`, so that the browser need not load the
- * definitions and their manifests. The compiler keeps both equal.
+ * definitions and their manifests. The engine's `STEPS.test.ts` keeps both equal.
  */
-export const CHANGES_NOTHING: Record<StepsWith<'none'>, true> = {
+export const CHANGES_NOTHING = {
   'save-snapshot': true,
   'remove-rescue': true,
   'check-restore': true,
