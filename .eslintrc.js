@@ -2,8 +2,12 @@
 // package or folder may import which, and how long a file may be.
 // "Import rules" in contributing/code.md explains the layers.
 
+const { readdirSync } = require('node:fs');
+const { join } = require('node:path');
+
 const PACKAGES = {
   common: 'plugins/stateful-apps-common',
+  engine: 'plugins/stateful-apps-engine',
   node: 'plugins/stateful-apps-node',
   backend: 'plugins/stateful-apps-backend',
   gateway: 'plugins/kubernetes-backend-module-stateful-apps',
@@ -20,8 +24,9 @@ const PACKAGES = {
 /** The workspace packages that each package may import. */
 const ALLOWED_IMPORTS = {
   common: [],
+  engine: ['common'],
   node: ['common'],
-  backend: ['common', 'node'],
+  backend: ['common', 'engine', 'node'],
   gateway: ['common', 'node'],
   catalog: ['common', 'node'],
   scaffolder: ['common', 'node'],
@@ -42,69 +47,32 @@ const ALLOWED_IMPORTS = {
   ],
 };
 
-/** The layers in a package's src/ or in a folder below it, lowest first. A layer may not import a higher one. */
+/** The folders of a package's src/ or of a folder below it, lowest first. A folder may not import a later one. */
 const LAYERS = {
-  common: [
-    ['model'],
-    ['lib'],
-    ['kubernetes', 'members'],
-    ['assess'],
-    ['forecast', 'advise', 'repair', 'create', 'setup'],
-    ['timeline', 'notices.ts', 'explainApp.ts'],
-  ],
-  'common/repair': [
-    ['facts'],
-    ['steps'],
-    ['judge'],
-    ['operations'],
-    ['plan', 'planRepair.ts'],
-    ['run', 'nextMove.ts'],
-    ['status'],
-  ],
-  'common/repair/judge': [['prechecks'], ['risks']],
-  'common/repair/operations': [
-    ['shared'],
-    ['pods'],
-    ['peers'],
-    ['volumes'],
-    ['snapshots'],
-    ['settings'],
-    ['restore'],
-    ['quorum'],
-    ['finish'],
-  ],
-  backend: [
-    ['lib'],
-    ['gateway'],
-    ['watch', 'probe'],
-    ['state'],
-    ['auth'],
-    ['apps', 'create', 'repair', 'backups', 'logs', 'trends', 'setup'],
-    ['actions', 'activity', 'metrics'],
-  ],
-  gateway: [
-    ['config'],
-    ['apiServer'],
-    ['consul'],
-    ['http'],
-    ['read', 'create', 'repair', 'backup', 'setup'],
-  ],
-  scaffolder: [['lib'], ['actions']],
-  frontend: [
-    ['api'],
-    ['live'],
-    ['hooks'],
-    ['model'],
-    ['components'],
-    ['features'],
-  ],
+  common: `model lib members input backups kubernetes fleet views create setup
+    operations api entities`,
+  engine: `probe logs status backups forecast operations recommendations create
+    setup notifications history deletedApps apps actions`,
+  'engine/operations': 'facts steps judge planners plan run status',
+  'engine/operations/judge': 'prechecks risks dryRuns',
+  'engine/operations/planners': `shared pods peers volumes snapshots settings
+    restore quorum finish`,
+  node: 'gateway service',
+  backend: `lib gateway context watch records probe status pods auth history
+    core notifications logs backups deletedApps create operations metrics apps
+    activity actions setup schema`,
+  gateway: 'config apiServer consul http create backup setup repair read',
+  scaffolder: 'lib actions',
+  frontend: 'translations api live model hooks components features legacy',
+  'frontend/features': `manual owner forecast scaffolder operations backups history
+    recommendations protection board volumes logs placement setup serverViews
+    deletedApps nodes app fleet entity owned`,
+  practice: `clock machinery programs kubelets controllers http scheduler world
+    scenarios bin`,
 };
 
-/** Files that a layer may import from a higher one. */
-const LAYER_EXCEPTIONS = {
-  // The owner of a created app depends on where creation is enabled.
-  'backend/auth': { create: ['./settings.ts'] },
-};
+/** These folders hold only tests and their data. */
+const TEST_FOLDERS = /^(__\w+__|flows|released)$/;
 
 function packageZones() {
   return Object.entries(ALLOWED_IMPORTS).flatMap(([name, allowed]) =>
@@ -118,23 +86,21 @@ function packageZones() {
   );
 }
 
-function layerZones([name, layers]) {
+function layerZones([name, list]) {
   const [key, ...folders] = name.split('/');
   const root = ['.', PACKAGES[key], 'src', ...folders].join('/');
-  const order = layers.map(layer => layer.join(', ')).join(' <- ');
-  return layers.flatMap((layer, i) =>
-    layer.flatMap(folder =>
-      layers
-        .slice(i + 1)
-        .flat()
-        .map(higher => ({
-          target: `${root}/${folder}`,
-          from: `${root}/${higher}`,
-          except: LAYER_EXCEPTIONS[`${name}/${folder}`]?.[higher] ?? [],
-          message: `${folder} may not import ${higher}. The layers are: ${order}.`,
-        })),
-    ),
-  );
+  const order = list.split(/\s+/);
+  const unlisted = readdirSync(join(__dirname, root), { withFileTypes: true })
+    .filter(it => it.isDirectory() && !TEST_FOLDERS.test(it.name))
+    .find(it => !order.includes(it.name));
+  if (unlisted) {
+    throw new Error(`Add ${root}/${unlisted.name} to LAYERS in .eslintrc.js.`);
+  }
+  return order.slice(0, -1).map((folder, i) => ({
+    target: `${root}/${folder}`,
+    from: order.slice(i + 1).map(later => `${root}/${later}`),
+    message: `${folder} may import only the folders before it: ${order.join(', ')}.`,
+  }));
 }
 
 /** A feature's model is plain data, so that it can be tested without rendering. */
@@ -154,13 +120,6 @@ const layers = [
   ...Object.entries(LAYERS).flatMap(layerZones),
   featureModelZone,
 ];
-
-/** The test of a step or an operation plans and runs it. */
-const testLayers = layers.filter(
-  ({ target }) => !String(target).includes('/src/repair/'),
-);
-
-const restrictedPaths = zones => ['error', { basePath: __dirname, zones }];
 
 /**
  * Keeps `import/no-cycle` from walking through other packages for each file.
@@ -190,10 +149,10 @@ module.exports = {
   rules: {
     'max-lines': ['error', 400],
     'import/no-cycle': ['error', { ignoreExternal: true }],
-    'import/no-restricted-paths': restrictedPaths([
-      ...packageZones(),
-      ...layers,
-    ]),
+    'import/no-restricted-paths': [
+      'error',
+      { basePath: __dirname, zones: [...packageZones(), ...layers] },
+    ],
   },
   overrides: [
     ...cyclesPerPackage,
@@ -209,15 +168,17 @@ module.exports = {
       },
     },
     {
-      // Tests use real parts of other packages.
+      // Tests use real parts of other folders and packages.
       files: [
         '**/*.test.{ts,tsx}',
         '**/__testUtils__/**',
         '**/__fixtures__/**',
         '**/dev/**',
+        '**/src/**/testing/**',
+        '**/testUtils.ts',
         '**/setupTests.ts',
       ],
-      rules: { 'import/no-restricted-paths': restrictedPaths(testLayers) },
+      rules: { 'import/no-restricted-paths': 'off' },
     },
     {
       // A test file covers all of its subject, so it may be longer.

@@ -3,7 +3,7 @@ kind: Component
 metadata:
   name: stateful-apps-backstage-plugin-common
   title: '@stateful-apps/backstage-plugin-common'
-  description: 'The domain of stateful apps: identities, volumes, members, and what is concluded about them'
+  description: The types, permissions, annotations and manifests that all packages share
 spec:
   type: backstage-common-library
   lifecycle: experimental

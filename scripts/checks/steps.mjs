@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { cache } from '../lib/paths.mjs';
+import { checkImports } from '../packing/checkImports.mjs';
+import { publishedPackages } from '../packing/publishedPackages.mjs';
 import { runTool } from './runTool.mjs';
 import {
   browserTests,
@@ -88,6 +90,10 @@ const buildPackages = inTurn(
     ],
     SPARE,
   ),
+  async () => {
+    checkImports(publishedPackages());
+    return { ok: true };
+  },
 );
 
 /**

@@ -5,6 +5,7 @@ import { readOptions } from '../lib/readOptions.mjs';
 import { runQuietly } from '../lib/runQuietly.mjs';
 import { say } from '../lib/say.mjs';
 import { addInstaller } from '../packing/addInstaller.mjs';
+import { checkImports } from '../packing/checkImports.mjs';
 import { dynamicFolder, packDynamic } from '../packing/packDynamic.mjs';
 import { packInstaller } from '../packing/packInstaller.mjs';
 import { publishedPackages } from '../packing/publishedPackages.mjs';
@@ -37,6 +38,7 @@ export async function packAll() {
   await yarn(['tsc']);
   say('building the packages');
   await yarn(['backstage-cli', 'repo', 'build']);
+  checkImports(packages);
   rmSync(target, { recursive: true, force: true });
   process.once('exit', replaceSpecLink(backend));
   for (const { manifest, folder, file } of packages) {

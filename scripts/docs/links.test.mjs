@@ -158,3 +158,21 @@ test('the navigation and the index of decisions list exactly the pages of the ma
     pages.filter(page => page.startsWith('docs/')).sort(),
   );
 });
+
+test('every source path in the guides for contributors exists', () => {
+  const pages = files.filter(it =>
+    /^(contributing\/|docs\/design\/architecture)/.test(it),
+  );
+  const paths = pages.flatMap(page =>
+    [
+      ...read(page).matchAll(
+        /`(\w[\w./-]*\.(?:tsx?|mjs)|[a-z]+(?:\/[a-z]\w*)+)`/gi,
+      ),
+    ].map(([, path]) => path),
+  );
+  const missing = paths.filter(
+    path => !files.some(file => `/${file}/`.includes(`/${path}/`)),
+  );
+  assert.ok(paths.length > 100);
+  assert.deepEqual(missing, []);
+});

@@ -108,10 +108,11 @@ function packagesOf(root) {
   for (const name of readdirSync(join(root, 'plugins')).sort()) {
     const folder = join(root, 'plugins', name);
     const manifest = readJson(join(folder, 'package.json'));
+    if (manifest.private) continue;
     for (const [path, file] of Object.entries(
       manifest.exports ?? { '.': manifest.main },
     )) {
-      if (!/^\.\/(internal|testUtils|package\.json)$/.test(path))
+      if (!/^\.\/(internal|package\.json)$/.test(path))
         entries.set(join(manifest.name, path), join(folder, file));
     }
     if (manifest.configSchema)

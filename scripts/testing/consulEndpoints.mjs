@@ -7,4 +7,4 @@ require('@backstage/cli-node/config/nodeTransform.cjs');
 /** The Consul endpoints that the gateway queries, by operation. */
 export const {
   CONSUL_ENDPOINTS,
-} = require('../../plugins/stateful-apps-common/src/members/consul/CONSUL_ENDPOINTS.ts');
+} = require('../../plugins/stateful-apps-engine/src/probe/consul/CONSUL_ENDPOINTS.ts');

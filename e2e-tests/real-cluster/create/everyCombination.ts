@@ -1,5 +1,5 @@
 import { buildApp } from '@stateful-apps/backstage-plugin-common';
-import { createCases } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { createCases } from '@stateful-apps/engine/testUtils';
 import { stringify } from 'yaml';
 import { Run } from '../Run';
 import { Creations } from './creations';

@@ -1,10 +1,9 @@
 import {
   AppInputs,
-  createContext,
-  fittingNodes,
   projectObject,
   RESOURCE_NAMES,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { createContext, fittingNodes } from '@stateful-apps/engine/status';
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { NO_RULES, setRules } from '../cluster/admissionRules';

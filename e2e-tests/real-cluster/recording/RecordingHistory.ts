@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs';
 import {
   HistoryRecorder,
   PriorAppState,
-} from '../../../plugins/stateful-apps-backend/src/history/HistoryRecorder';
+} from '../../../plugins/stateful-apps-backend/src/records/HistoryRecorder';
 
 /** Writes every assessment as a line of JSON, to one file per namespace. */
 export class RecordingHistory extends HistoryRecorder {

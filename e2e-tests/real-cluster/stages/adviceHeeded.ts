@@ -23,7 +23,7 @@ const LONGEST_MS = 600 * SECOND;
  */
 const MANIFEST = join(
   __dirname,
-  '../../../plugins/stateful-apps-common/src/__fixtures__/manifests/course-1.yaml',
+  '../../../plugins/stateful-apps-engine/src/__fixtures__/manifests/course-1.yaml',
 );
 
 const ADVISED: AppUnderTest = {

@@ -9,7 +9,7 @@ import { eventually } from '../settle';
 
 const MANIFESTS = join(
   __dirname,
-  '../../../plugins/stateful-apps-common/src/__fixtures__/manifests',
+  '../../../plugins/stateful-apps-engine/src/__fixtures__/manifests',
 );
 const WITHIN_MS = 150_000;
 

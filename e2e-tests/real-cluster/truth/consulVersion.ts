@@ -1,4 +1,4 @@
-import { canTransferLeadership } from '../../../plugins/stateful-apps-common/src/assess/consul/leadershipTransfer';
+import { canTransferLeadership } from '../../../plugins/stateful-apps-engine/src/status/consul/leadershipTransfer';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 

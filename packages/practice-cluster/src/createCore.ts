@@ -1,6 +1,5 @@
 import { DisruptionController } from './controllers/DisruptionController';
 import { EndpointsController } from './controllers/EndpointsController';
-import { EventRecorder } from './controllers/EventRecorder';
 import { NodeLifecycleController } from './controllers/nodes/NodeLifecycleController';
 import { PodGarbageCollector } from './controllers/PodGarbageCollector';
 import { StatefulSetController } from './controllers/statefulset/StatefulSetController';
@@ -16,8 +15,9 @@ import { DefaultPodRuntime, RuntimeNode } from './kubelets/DefaultPodRuntime';
 import { Kubelet } from './kubelets/Kubelet';
 import { Machine, MachineSpec } from './kubelets/Machine';
 import { Machines } from './kubelets/Machines';
-import { Network } from './programs/Network';
 import { asComponent } from './machinery/asComponent';
+import { EventRecorder } from './machinery/EventRecorder';
+import { Network } from './programs/Network';
 import { Scheduler } from './scheduler/Scheduler';
 import { Clock, ObjectStore, PodRuntime, Random } from './types';
 

@@ -1,8 +1,5 @@
-import {
-  assessApp,
-  forecast,
-  nextHistory,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { forecast } from '@stateful-apps/engine/forecast';
+import { assessApp, nextHistory } from '@stateful-apps/engine/status';
 import { appOf, edited, restart } from './__fixtures__/apps';
 import current from './__fixtures__/nats-2.15.3.json';
 import { PATHS } from './parseNats';

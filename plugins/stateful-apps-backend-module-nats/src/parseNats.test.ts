@@ -1,11 +1,6 @@
-import {
-  advise,
-  assessApp,
-  forecast,
-  nextHistory,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import current from './__fixtures__/nats-2.15.3.json';
-import old from './__fixtures__/nats-2.9.10.json';
+import { forecast } from '@stateful-apps/engine/forecast';
+import { advise } from '@stateful-apps/engine/recommendations';
+import { assessApp, nextHistory } from '@stateful-apps/engine/status';
 import {
   appOf,
   edited,
@@ -16,6 +11,8 @@ import {
   restart,
   statusOf,
 } from './__fixtures__/apps';
+import current from './__fixtures__/nats-2.15.3.json';
+import old from './__fixtures__/nats-2.9.10.json';
 import { PATHS } from './parseNats';
 
 describe('the status', () => {

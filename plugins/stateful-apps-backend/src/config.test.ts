@@ -10,7 +10,7 @@ import { readRepairSettings, repairDisabledReason } from './lib/repairSettings';
 import { logErrorMessage } from './logs/ContainerLog';
 import { ProbeTarget } from './probe/probeTargets';
 import { toProbeError } from './probe/requestOperations';
-import { clusterStatus } from './state/clusterStatus';
+import { clusterStatus } from './status/clusterStatus';
 import { readNamespaces } from './watch/DefaultFleetWatcher';
 import { WatchedCluster } from './watch/types';
 

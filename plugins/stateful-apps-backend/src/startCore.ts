@@ -4,17 +4,17 @@ import { SnapshotOwners } from './auth/SnapshotOwners';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
 import { PluginContext } from './context/createContext';
 import { FeatureContext } from './core/FeatureContext';
-import { loadHistory } from './history/loadHistory';
+import { DatabaseTimelineStore } from './history/timeline/DatabaseTimelineStore';
+import { TimelineRecorder } from './history/timeline/TimelineRecorder';
+import { TrendRecorder } from './history/trends/TrendRecorder';
+import { TrendTable } from './history/trends/TrendTable';
 import { startMetrics } from './metrics/startMetrics';
+import { loadRunStatus } from './operations/startRepairs';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { readSettings } from './readSettings';
-import { loadRunStatus } from './repair/startRepairs';
-import { AppStore } from './state/AppStore';
-import { startAssessing } from './state/startAssessing';
-import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
-import { TimelineRecorder } from './timeline/TimelineRecorder';
-import { TrendRecorder } from './trends/TrendRecorder';
-import { TrendTable } from './trends/TrendTable';
+import { loadHistory } from './records/loadHistory';
+import { AppStore } from './status/AppStore';
+import { startAssessing } from './status/startAssessing';
 import { startWatching } from './watch/startWatching';
 
 /** Starts to watch and assess apps. It also creates those parts of features that a status reads or feeds. */

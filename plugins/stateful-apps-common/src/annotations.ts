@@ -175,3 +175,6 @@ export const ANNOTATION_TASK = 'stateful-apps.io/task';
 
 /** On a StatefulSet, as an annotation: how its replicas relate. */
 export const ANNOTATION_REPLICATION = 'stateful-apps.io/replication';
+
+/** Keeps the defaults that an app was created with, which need no entry in `allowedSettings`. */
+export const ANNOTATION_DEFAULTS = 'stateful-apps.io/defaults';

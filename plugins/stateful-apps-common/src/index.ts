@@ -40,8 +40,8 @@ export {
   type SentIdentityView,
   type SentVolumeView,
   wholeView,
-} from './assess/views/sentView';
-export type { KeySelection } from './backups/diff';
+} from './views/sentView';
+export type { KeySelection } from './model';
 export { buildApp } from './create/buildApp';
 export { parseConsulInput, parseNginxInput } from './create/input/parse';
 export type {
@@ -313,10 +313,7 @@ export {
   statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
-export {
-  CONSUL_RIGHTS,
-  type ConsulRight,
-} from './repair/steps/definitions/permissions';
-export type { AppDescription, DescriptionSource } from './model/replication';
-export type { NodeRequirement, PlacementFacts } from './model/scheduling';
-export type { ImageDefaults } from './model/workload';
+export { CONSUL_RIGHTS, type ConsulRight } from './model';
+export type { AppDescription, DescriptionSource } from './model';
+export type { NodeRequirement, PlacementFacts } from './model';
+export type { ImageDefaults } from './model';

@@ -1,195 +1,30 @@
 // What this project's own packages need beyond index.ts. Any release may change it.
 // The tag on each statement keeps it out of the published types and the API report.
 
-/* eslint max-lines: off -- This file only lists exports. */
 /** @internal */
-export {
-  dueProblems,
-  hasEnded,
-  type ProblemKind,
-  seriousProblems,
-  unownedNotice,
-  unownedRecovery,
-  type WaitingProblem,
-} from './adminNotices';
+export * from './annotations';
 /** @internal */
-export { advise, overviewOf } from './advise/advise';
+export * from './api/ApiClient';
 /** @internal */
-export {
-  NO_SNAPSHOT_CRDS,
-  toolEvidenceLeftMs,
-} from './assess/protection/snapshotEvidence';
+export * from './api/routes';
 /** @internal */
-export {
-  ANNOTATION_FIELD_MANAGERS,
-  ANNOTATION_PREPARED_FOR,
-  ANNOTATION_RECREATION,
-  ANNOTATION_UPDATE_STRATEGY,
-} from './annotations';
+export * from './backups/backupTime';
 /** @internal */
-export { ApiClient, repairPlanQuery } from './api/ApiClient';
+export * from './backups/defaultBackup';
 /** @internal */
-export {
-  type ApiRequest,
-  type ApiResponse,
-  type ApiRoute,
-  type ApiRouteOf,
-  type ApiStatus,
-  APP_PATH,
-} from './api/routes';
+export * from './backups/describeChanges';
 /** @internal */
-export {
-  assessApp,
-  type Assessment,
-  assessWithClock,
-} from './assess/assessApp';
+export * from './backups/keyWrites';
 /** @internal */
-export {
-  causesInLog,
-  causesInProbes,
-  type SuspectLog,
-  suspectLogs,
-} from './assess/causes/sightings';
+export * from './backups/schedule';
 /** @internal */
-export { isDataQueried } from './assess/checked';
+export * from './create/addedMetadata';
 /** @internal */
-export { RENEWAL_MS } from './assess/consul/certificates';
+export * from './create/address';
 /** @internal */
-export {
-  chartAccessFix,
-  emptyClusterFix,
-  lastRecoveryCheck,
-} from './assess/consul/chartAccess';
+export * from './create/buildApp';
 /** @internal */
-export { isConsulChart } from './assess/consul/helmChart';
-/** @internal */
-export { nextLineage } from './assess/consul/history/nextLineage';
-/** @internal */
-export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
-/** @internal */
-export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
-/** @internal */
-export { completedSet, createContext } from './assess/createContext';
-/** @internal */
-export { nextHistory } from './assess/history/history';
-/** @internal */
-export { knownAsOf } from './assess/history/knownAsOf';
-/** @internal */
-export { isReady, isReturning } from './assess/identityState';
-/** @internal */
-export { nextMemberRecord } from './assess/members/nextMemberRecord';
-/** @internal */
-export { needsNormalEvents } from './assess/needsNormalEvents';
-/** @internal */
-export { takesPods } from './assess/placement/placement';
-/** @internal */
-export { fittingNodes } from './assess/placement/scheduler';
-/** @internal */
-export { maySelect, selects } from './assess/replication/selectors';
-/** @internal */
-export {
-  canMove,
-  findSiblings,
-  GROUP_LABELS,
-} from './assess/replication/siblings';
-/** @internal */
-export { describeStopping } from './assess/rollout/describeStopping';
-/** @internal */
-export { markedSource } from './assess/source/findSource';
-/** @internal */
-export { THRESHOLDS } from './assess/thresholds';
-/** @internal */
-export { replacementView } from './assess/views/identityViews';
-/** @internal */
-export { sentView } from './assess/views/sentView';
-/** @internal */
-export { detailsOf, summarizeApp } from './assess/views/summarizeApp';
-/** @internal */
-export {
-  type ClaimRecord,
-  findReplacedClaims,
-  isRecordExpired,
-  nextClaimRecord,
-} from './assess/volumes/claimRecord';
-/** @internal */
-export { hasDataOnClaim } from './assess/volumes/dataLocation';
-/** @internal */
-export {
-  hasUnlocatedData,
-  outlivesItsPod,
-} from './assess/volumes/dataSurvival';
-/** @internal */
-export {
-  describeDeletedSet,
-  setNameOfClaim,
-} from './assess/volumes/deletedSets';
-/** @internal */
-export { namedClaims } from './assess/volumes/sharedVolumes';
-/** @internal */
-export { isOfEarlierApp, setNameOf } from './assess/volumes/snapshots';
-/** @internal */
-export { USAGE_LAG_MS } from './assess/volumes/usage';
-/** @internal */
-export { aboutText, isWithinHour } from './assess/volumes/wording';
-/** @internal */
-export { nominatedNode } from './assess/waits/findWait';
-/** @internal */
-export { judgePodStart } from './assess/waits/temporaryPod';
-/** @internal */
-export { isAgeUnknown } from './backups/backupTime';
-/** @internal */
-export { compareState, withoutNames } from './backups/compareState';
-/** @internal */
-export { backupToRestore, defaultBackup } from './backups/defaultBackup';
-/** @internal */
-export { describeChanges, listSome } from './backups/describeChanges';
-/** @internal */
-export {
-  changes as recordChanges,
-  compareRestored,
-  diffKeys,
-  type RecordDigest,
-  type SnapshotDigest,
-} from './backups/diff';
-/** @internal */
-export { withGracePeriod } from './backups/gracePeriod';
-/** @internal */
-export { backupBeforeDrop } from './backups/keyDrops';
-/** @internal */
-export { lacksLostData, recoveryOffer, survivingServers } from './backups/loss';
-/** @internal */
-export { isDuringLoss, lossBeforeBackup } from './backups/lossBeforeBackup';
-/** @internal */
-export { findMissingData } from './backups/missingData';
-/** @internal */
-export { isForeignBackup } from './backups/ownership';
-/** @internal */
-export {
-  expiredBackups,
-  type RetentionPolicy,
-  type RetentionTiers,
-} from './backups/retention';
-/** @internal */
-export {
-  type BackupSchedule,
-  backupStatusOf,
-  nextBackupAttempt,
-  parseBackupSchedule,
-} from './backups/schedule';
-/** @internal */
-export { hasSlot, SNAPSHOT_SLOTS } from './backups/slots';
-/** @internal */
-export type {
-  CatalogEntry,
-  NamedDigest,
-  SnapshotState,
-} from './backups/SnapshotState';
-/** @internal */
-export { addMetadata } from './create/addedMetadata';
-/** @internal */
-export { clientAddress, describeAddress } from './create/address';
-/** @internal */
-export { buildSecret } from './create/buildObjects';
+export * from './create/buildObjects';
 /** @internal */
 export {
   defaultsFor,
@@ -198,620 +33,236 @@ export {
   withDefaults,
 } from './create/companyDefaults';
 /** @internal */
-export { clientAccessScript } from './create/consul/clientAccess';
+export * from './create/consul/agentOptions';
 /** @internal */
-export { formatMembers } from './create/consul/formatMembers';
+export * from './create/consul/clientAccess';
 /** @internal */
-export { reloadCommand } from './create/consul/secrets';
+export * from './create/consul/formatMembers';
 /** @internal */
-export {
-  DEFAULT_IMAGES,
-  type DefaultImages,
-  readDefaultImages,
-  withDefaultImages,
-} from './create/defaultImages';
+export * from './create/consul/layout';
 /** @internal */
-export { describedEntity } from './create/describedEntity';
+export * from './create/consul/options';
 /** @internal */
-export { diffObject } from './create/diff';
+export * from './create/consul/secrets';
 /** @internal */
-export {
-  changesPods,
-  fitManifests,
-  fitRequest,
-  replicasOf,
-  setOf,
-  spareFilledVolumes,
-} from './create/existing/fitToApp';
+export * from './create/consul/statefulSet';
 /** @internal */
-export { keepOmitted, keepOmittedOfApp } from './create/existing/keepOmitted';
+export * from './create/defaultImages';
 /** @internal */
-export {
-  describeKeptApp,
-  filledClaims,
-  type KeptApp,
-  markClaims,
-  UNRECORDED_CONSUL_IMAGE,
-} from './create/existing/keptClaims';
+export * from './create/input/checkGit';
 /** @internal */
-export { type ExistingApp, readOptions } from './create/existing/readOptions';
+export * from './create/input/checkHtml';
 /** @internal */
-export {
-  minQuorumWarnings,
-  missingPages,
-  resolveUpdate,
-  whyNotApplied,
-} from './create/existing/resolveUpdate';
+export * from './create/input/checkNames';
 /** @internal */
-export { checkGitRef, checkGitRepository } from './create/input/checkGit';
+export * from './create/input/checkPages';
 /** @internal */
-export {
-  checkEntityRef,
-  checkNamespaceName,
-  checkObjectName,
-} from './create/input/checkNames';
+export * from './create/input/checkPodSettings';
 /** @internal */
-export { checkPages } from './create/input/checkPages';
+export * from './create/input/convertInput';
 /** @internal */
-export {
-  checkImageReference,
-  checkQuantity,
-  checkSize,
-} from './create/input/checkPodSettings';
+export * from './create/input/fields';
 /** @internal */
-export {
-  convertInput,
-  convertSettings,
-  isBlank,
-} from './create/input/convertInput';
+export * from './create/input/givenInputs';
 /** @internal */
-export {
-  consulInputSchema,
-  nginxInputSchema,
-} from './create/input/inputSchemas';
+export * from './create/input/inputSchemas';
 /** @internal */
-export { parseCreateAppRequest } from './create/input/parse';
+export * from './create/input/parse';
 /** @internal */
-export { type AppSubject, readAppSubject } from './create/input/readAppSubject';
+export * from './create/input/requestSchema';
 /** @internal */
-export { keepClaimTemplates } from './create/keepClaimTemplates';
+export * from './create/input/types';
 /** @internal */
-export { LABEL_NAME, type SecretObject } from './create/manifests';
+export * from './create/manifests';
 /** @internal */
-export { enableGitLfs, pullGitIfAbsent } from './create/nginx/htmlContainer';
+export * from './create/nginx/htmlContainer';
 /** @internal */
-export {
-  commonOwnership,
-  ORIGIN_PREFIX,
-  type Ownership,
-  readOwnership,
-} from './create/ownership';
+export * from './create/nginx/options';
 /** @internal */
-export { POD_OPTIONS } from './create/podOptions';
+export * from './create/nginx/pages';
 /** @internal */
-export { fixForPolicy } from './create/preflight/admissionFindings';
+export * from './create/podOptions';
 /** @internal */
-export { assessPreflight } from './create/preflight/assessPreflight';
+export * from './create/progress';
 /** @internal */
-export {
-  correctedPods,
-  judgedVersion,
-  shrinksFirst,
-} from './create/preflight/changes';
+export * from './create/secretCommand';
 /** @internal */
-export {
-  type AllowedSettings,
-  checkCompanyRules,
-} from './create/preflight/companyRules';
+export * from './create/toYaml';
 /** @internal */
-export {
-  afterRefusal,
-  isOurs,
-  nameObject,
-} from './create/preflight/existingObjects';
+export * from './entities/entityLink';
 /** @internal */
-export {
-  listNeededObjects,
-  listNeededRights,
-} from './create/preflight/permissions';
+export * from './entities/parseStatefulSetAnnotation';
 /** @internal */
-export type {
-  AdmissionFacts,
-  AdmissionResult,
-  CatalogFacts,
-  Known,
-  NeededRight,
-  PreflightFacts,
-  StandingObject,
-  TriedChange,
-} from './create/preflight/PreflightFacts';
+export * from './entities/paths';
 /** @internal */
-export { appliedOptions } from './create/preflight/rerun';
+export * from './entities/readAnnotations';
 /** @internal */
-export {
-  type AppProgress,
-  describeProgress,
-  type IdentityProgress,
-  type ProgressStep,
-} from './create/progress';
+export * from './fleet/query';
 /** @internal */
-export { escapeForYaml } from './create/toYaml';
+export * from './input/accessRules';
 /** @internal */
-export {
-  deletionNotice,
-  endedByDeletion,
-  isShortLived,
-  nextDigestAt,
-  returnNotice,
-} from './deletionNotices';
+export * from './input/configKeys';
 /** @internal */
-export {
-  pointBackCommand,
-  pointsBackAt,
-  splitEntityRefs,
-} from './entities/entityLink';
+export * from './input/configProblems';
 /** @internal */
-export { appLink, appPagePath, entityPaths } from './entities/paths';
+export * from './input/configuredClusters';
 /** @internal */
-export { barePodQueries, type PodQuery } from './entities/podQueries';
+export * from './input/credentialText';
 /** @internal */
-export { findAnnotationErrors } from './entities/readAnnotations';
+export * from './input/defaultMetadata';
 /** @internal */
-export {
-  clustersOfEntity,
-  explainMissingApps,
-  selectAppsForEntity,
-  type StatefulSetCandidate,
-} from './entities/selectAppsForEntity';
+export * from './input/duration';
 /** @internal */
-export { explainApp } from './explainApp';
+export * from './input/FaultBoundary';
 /** @internal */
-export {
-  APP_SORT_KEYS,
-  appSortValue,
-  compareApps,
-  hasNoRecentBackup,
-  isDataAtRisk,
-} from './fleet/query';
+export * from './input/generatedConfig';
 /** @internal */
-export {
-  countOutcomes,
-  describeCoverage,
-  forecastSortKey,
-  worseOutcome,
-} from './forecast/cluster';
+export * from './input/misplacedKeys';
 /** @internal */
-export { drainOrder } from './forecast/drainOrder';
+export * from './input/namespaces';
 /** @internal */
-export { forecast, notCheckedByForecast } from './forecast/forecast';
+export * from './input/text';
 /** @internal */
-export { decideGate, isRecovering, parseAcceptance } from './forecast/gate';
+export * from './kubernetes/admission';
 /** @internal */
-export { describeUnaffected, selectNodes } from './forecast/selectNodes';
+export * from './kubernetes/annotateCommand';
 /** @internal */
-export {
-  type AccessRules,
-  accessScope,
-  limitsLogsOf,
-  type NamespaceOwners,
-  ownersOfNamespace,
-  parseAccessRules,
-  parseNamespaceOwners,
-} from './input/accessRules';
+export * from './kubernetes/argoCd';
 /** @internal */
-export { CONFIG_KEYS } from './input/configKeys';
+export * from './kubernetes/detect/consul/completeApp';
 /** @internal */
-export {
-  type ConfigProblem,
-  describeConfigProblems,
-  findConfigProblems,
-} from './input/configProblems';
+export * from './kubernetes/detect/consul/hcl';
 /** @internal */
-export { configuredClusters } from './input/configuredClusters';
-/** @internal */
-export { isCredentialContent, parseCredential } from './input/credentialText';
-/** @internal */
-export { parseDefaultMetadata } from './input/defaultMetadata';
-/** @internal */
-export { parseDuration } from './input/duration';
-/** @internal */
-export {
-  FAULT_EFFECTS,
-  FaultBoundary,
-  type Feature,
-  type StartupFault,
-  summarizeFault,
-} from './input/FaultBoundary';
-/** @internal */
-export { overriddenSettings, preferOwnSettings } from './input/generatedConfig';
-/** @internal */
-export { findMisplacedKeys } from './input/misplacedKeys';
-/** @internal */
-export {
-  matchesNamespace,
-  namespaceEntryType,
-  parseNamespaceList,
-  requireNamespaceList,
-} from './input/namespaces';
-/** @internal */
-export { didYouMean, normalizeQuantity, splitList } from './input/text';
-/** @internal */
-export {
-  classifyAdmission,
-  isAdmissionOutage,
-  isDeniedBy,
-  isQuotaExceeded,
-} from './kubernetes/admission';
-/** @internal */
-export { annotateCommand } from './kubernetes/annotateCommand';
-/** @internal */
-export { NOT_PRUNED } from './kubernetes/argoCd';
+export * from './kubernetes/detect/detectApp';
 /** @internal */
 export { parseImageDefaults } from './kubernetes/detect/imageDefaults';
 /** @internal */
-export {
-  auxiliaryValue,
-  namesApp,
-  requestsInjection,
-} from './kubernetes/metadataKeys';
+export * from './kubernetes/detect/knownImages';
 /** @internal */
-export { canMount } from './kubernetes/nodeTerms';
+export * from './kubernetes/detect/shellWords';
 /** @internal */
-export { parseQuantity } from './kubernetes/parseQuantity';
+export * from './kubernetes/detect/web';
 /** @internal */
-export { POD_FIELDS } from './kubernetes/project/podSettings';
+export * from './kubernetes/detect/workload';
 /** @internal */
-export { RESTARTED_AT } from './kubernetes/project/templateHash';
+export * from './kubernetes/nodeTerms';
 /** @internal */
-export { projectObject } from './kubernetes/projectObject';
+export * from './kubernetes/parseQuantity';
 /** @internal */
-export { isPullStuck } from './kubernetes/pullFailures';
+export * from './kubernetes/project/patroni';
 /** @internal */
-export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
+export * from './kubernetes/project/pod';
 /** @internal */
-export { appUidOf } from './lib/appUid';
+export * from './kubernetes/project/podSettings';
 /** @internal */
-export { CONNECT, connectCommand } from './lib/connectCommand';
+export * from './kubernetes/project/podVolumes';
 /** @internal */
-export { withoutStoredOutput } from './lib/containerOutput';
+export * from './kubernetes/project/separation';
 /** @internal */
-export { groupBy } from './lib/groupBy';
+export * from './kubernetes/project/statefulSet';
 /** @internal */
-export { asRecord, asSentence } from './lib/json';
+export * from './kubernetes/project/templateHash';
 /** @internal */
-export { matchesLabels } from './lib/labels';
+export * from './kubernetes/projectObject';
 /** @internal */
-export { memoizeFrozen } from './lib/memoize';
+export * from './kubernetes/pullFailures';
 /** @internal */
-export { shellCommand } from './lib/shell';
+export * from './kubernetes/resolveNodeAffinity';
 /** @internal */
-export { cleanText, escapeMarkdown } from './lib/text';
+export * from './kubernetes/storageDrivers';
 /** @internal */
-export {
-  type HeldLogEntry,
-  insertLogEntries,
-  type LogSource,
-  logSourcesOf,
-  parseLogLine,
-  releaseLogEntries,
-  whyContainerEnded,
-} from './logs';
+export * from './lib/appUid';
 /** @internal */
-export { isTokenRejection } from './members/consul/aclError';
+export * from './lib/connectCommand';
 /** @internal */
-export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
+export * from './lib/containerOutput';
 /** @internal */
-export {
-  type ConsulAnswerFacts,
-  parseConsulAnswer,
-} from './members/consul/parseConsulAnswer';
+export * from './lib/format';
 /** @internal */
-export {
-  parseImage,
-  resolveImage,
-  whyNotVersionStep,
-} from './members/consul/versionStep';
+export * from './lib/groupBy';
 /** @internal */
-export { isMemberQuery, parseMemberAnswers } from './members/provider';
+export * from './lib/json';
 /** @internal */
-export { isWebPath, parseWebPage } from './members/web';
+export * from './lib/labels';
+/** @internal */
+export * from './lib/majority';
+/** @internal */
+export * from './lib/memoize';
+/** @internal */
+export * from './lib/metadataKeys';
+/** @internal */
+export * from './lib/shell';
+/** @internal */
+export * from './lib/text';
+/** @internal */
+export * from './members/consul/ConsulOperation';
+/** @internal */
+export * from './members/consul/durations';
+/** @internal */
+export * from './members/consul/serverCount';
+/** @internal */
+export * from './members/consul/values';
+/** @internal */
+export * from './members/consul/versionStep';
+/** @internal */
+export * from './members/consul/voterProbe';
+/** @internal */
+export * from './members/provider';
 /** @internal */
 export * from './model';
 /** @internal */
-export { SERVICE_PREFIX } from './model/callers';
+export * from './model/callers';
 /** @internal */
-export type { DescriptionSource } from './model/replication';
+export * from './operations/caveats';
 /** @internal */
-export {
-  certificateNotice,
-  nextNotice,
-  type Notice,
-  TASK_WARNING,
-} from './notices';
-/** @internal */
-export { describeUnknown, listKept, listRemains } from './remains';
+export * from './operations/changesNothing';
 /** @internal */
-export { showPodsCommand } from './repair/facts/commands';
+export * from './operations/consent';
 /** @internal */
-export {
-  addHostConfirmations,
-  NO_ROOM_TO_CONFIRM,
-} from './repair/facts/confirmations';
-/** @internal */
-export { nodesToHear } from './repair/facts/gatherRepairFacts';
-/** @internal */
-export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';
+export * from './operations/describeRun';
 /** @internal */
-export {
-  leaseNameOf,
-  planWrites,
-  revisionsToRead,
-  scopeToRecheck,
-  type WriteScope,
-} from './repair/judge/dryRuns/planWrites';
+export * from './operations/lossOfRun';
 /** @internal */
-export {
-  whyNotAdmitted,
-  withDryRuns,
-} from './repair/judge/dryRuns/withDryRuns';
+export * from './operations/objects/configCheck';
 /** @internal */
-export { judgeDeletion } from './repair/judge/judgeDeletion';
+export * from './operations/objects/handOver';
 /** @internal */
-export { planWithoutSteps } from './repair/judge/planWithoutSteps';
+export * from './operations/objects/noSidecars';
 /** @internal */
-export { consulImage } from './repair/judge/risks/downgrade';
+export * from './operations/objects/replicaPod';
 /** @internal */
-export { nextMove } from './repair/nextMove';
+export * from './operations/objects/temporarySpec';
 /** @internal */
-export { lossOfRun } from './repair/operations/quorum/dataLoss';
-/** @internal */
-export {
-  blockedServices,
-  reopenedServices,
-} from './repair/operations/quorum/steps/clients';
+export * from './operations/offerRepairs';
 /** @internal */
-export {
-  type DeadNode,
-  findDeadNodes,
-  isSameGossipPool,
-  type NodesAndMembers,
-} from './repair/operations/restore/deadNodes';
+export * from './operations/offerVolumeOperations';
 /** @internal */
-export {
-  DEFAULT_KEY_LIMITS,
-  fitsInUrl,
-  type KeyLimits,
-  operationBytes,
-  whyNotWritable,
-} from './repair/operations/restore/keyWrites';
+export * from './operations/pastLoss';
 /** @internal */
-export {
-  findLeftovers,
-  isServed,
-  type Leftovers,
-} from './repair/operations/restore/leftovers';
+export * from './operations/progress';
 /** @internal */
-export {
-  memoryToRestore,
-  memoryToWrite,
-  oomKilledSince,
-  type ServerMemory,
-  whyMemoryIsShort,
-  withMemoryCheck,
-} from './repair/operations/restore/memory';
+export * from './operations/recoveryGuide';
 /** @internal */
-export { planRestore } from './repair/operations/restore/planRestore';
+export * from './operations/templates';
 /** @internal */
-export { changedNoKey } from './repair/operations/restore/restoreLoss';
+export * from './operations/undoOf';
 /** @internal */
-export { checkPodOf } from './repair/operations/settings/upgrade';
+export * from './remains';
 /** @internal */
-export { isPaced } from './repair/operations/shared/pacedRollout';
+export * from './setup/grantFix';
 /** @internal */
-export { awaitsHandBack } from './repair/operations/shared/storageSteps';
+export * from './setup/grants';
 /** @internal */
-export {
-  expiredSnapshots,
-  knowsSnapshots,
-  unusedSnapshots,
-} from './repair/operations/snapshots/expiredSnapshots';
+export * from './setup/tokenExpiry';
 /** @internal */
-export {
-  planScheduledSet,
-  type ScheduledSetPlan,
-} from './repair/operations/snapshots/planScheduledSet';
+export * from './views/containerDirectory';
 /** @internal */
-export {
-  outcomeOfSet,
-  scheduledSetName,
-  scheduledSets,
-  SET_SPACING_MS,
-  type SetOutcome,
-} from './repair/operations/snapshots/scheduledSets';
-/** @internal */
-export { withAppResources } from './repair/operations/snapshots/staging';
-/** @internal */
-export {
-  lossAtStake,
-  typedConsent,
-  unacceptedRisks,
-  whyNoConsent,
-} from './repair/plan/consent';
-/** @internal */
-export { offerRepairs } from './repair/plan/offerRepairs';
-/** @internal */
-export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
+export * from './views/dataSurvival';
 /** @internal */
-export { progressOf, whyNotForServices } from './repair/plan/pipelines';
-/** @internal */
-export {
-  judgeRecoveries,
-  type RecoveryTrial,
-  whyNoRecoveryCheck,
-} from './repair/plan/recovery/judgeRecoveries';
-/** @internal */
-export {
-  planRecoveries,
-  type RecoveryPlan,
-} from './repair/plan/recovery/planRecoveries';
+export * from './views/isDataQueried';
 /** @internal */
-export { revisionToStart } from './repair/plan/revisionToStart';
+export * from './views/sentView';
 /** @internal */
-export {
-  awaitedForService,
-  cleanPrefix,
-  CONSENT_SECRET,
-  type FormConsent,
-  isRootPrefix,
-  neededRecovery,
-  restoreRequest,
-} from './repair/plan/templates';
-/** @internal */
-export { planRepair } from './repair/planRepair';
-/** @internal */
-export { canRun } from './repair/run/awaitNext';
-/** @internal */
-export { caveatsOfRun } from './repair/run/describeResult';
-/** @internal */
-export { describeRun, nameRepair, titleOfRun } from './repair/run/describeRun';
-/** @internal */
-export { limitRetries } from './repair/run/limitRetries';
-/** @internal */
-export { undoOf } from './repair/run/undoOf';
-/** @internal */
-export {
-  type Activity,
-  emptiedByRestore,
-  selectRuns,
-  verifiedRebuild,
-} from './repair/status/activity';
-/** @internal */
-export { suggestAfterRun, withWaysForward } from './repair/status/suggestions';
-/** @internal */
-export { withOperation } from './repair/status/withOperation';
-/** @internal */
-export {
-  canGoWithoutToken,
-  consulRightsOf,
-  defersTokenCheck,
-  usesAcls,
-} from './repair/steps/aclPermissions';
-/** @internal */
-export {
-  CONSUL_RIGHTS,
-  VOLUME_ACCESS,
-} from './repair/steps/definitions/permissions';
-/** @internal */
-export {
-  configCheckSpec,
-  readConfigCheck,
-} from './repair/steps/objects/configCheck';
-/** @internal */
-export {
-  preparedClaim,
-  recreatedManifest,
-  type SetManifest,
-} from './repair/steps/objects/manifests';
-/** @internal */
-export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
-/** @internal */
-export type { KnownApp } from './repair/steps/objects/ownMetadata';
-/** @internal */
-export {
-  LABEL_RESCUE,
-  podOfAction,
-  rehearsalPod,
-  SCRATCH_DATA_PATH,
-  SCRATCH_MINUTES,
-} from './repair/steps/objects/scratchPods';
-/** @internal */
-export {
-  claimForVolume,
-  type NewClaim,
-  restoredMetadata,
-  type VolumeSpec,
-} from './repair/steps/objects/swapClaims';
-/** @internal */
-export {
-  harmlessProbes,
-  type TemporaryPod,
-} from './repair/steps/objects/temporaryPod';
-/** @internal */
-export { canStopWaiting, isForwardOnly, stepOf } from './repair/steps/progress';
-/** @internal */
-export { rbacOf } from './repair/steps/STEPS';
-/** @internal */
-export {
-  type BorrowedField,
-  type ManagedMeta,
-  recordManagers,
-  returnField,
-  returnTemplate,
-} from './repair/steps/writes/fieldManagers';
-/** @internal */
-export { handOver } from './repair/steps/writes/handOver';
-/** @internal */
-export type { DryRuns, PlannedWrite } from './repair/steps/writes/PlannedWrite';
-/** @internal */
-export { needsQuotas } from './repair/steps/writes/quotas';
-/** @internal */
-export {
-  acceptedLossPatch,
-  expansionPatch,
-  finalizersPatch,
-  patchOf,
-  schedulePatch,
-  type PatchRequest,
-  pauseRolloutsPatch,
-  selectorPatch,
-  specPatch,
-  strategyPatch,
-  type VolumeChange,
-  volumePatch,
-  wakePatch,
-} from './repair/steps/writes/requests';
-/** @internal */
-export {
-  changedSpec,
-  type RawSet,
-  type RawTemplate,
-  replicaClaimManifests,
-  replicaPod,
-  templateOfRevision,
-} from './repair/steps/writes/setChanges';
-/** @internal */
-export { assessSetup } from './setup/assessSetup';
-/** @internal */
-export type {
-  SetupAppFacts,
-  SetupClusterFacts,
-  SetupConsulToken,
-  SetupConsulTokens,
-  SetupCredentialFacts,
-  SetupFacts,
-  SetupFailure,
-  SetupPodRequest,
-  SetupTrial,
-} from './setup/facts';
-/** @internal */
-export { grantFix } from './setup/grantFix';
-/** @internal */
-export type { SetupCredential } from './setup/grants';
-/** @internal */
-export { planSetupAccess, type SetupScope } from './setup/planAccess';
-/** @internal */
-export { describeExpiry } from './setup/tokenExpiry';
-/** @internal */
-export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
-/** @internal */
-export {
-  type Action,
-  describeAction,
-  describeRepair,
-} from './timeline/describeAction';
-/** @internal */
-export { nextTimeline } from './timeline/nextTimeline';
-/** @internal */
-export { recoveryNotice } from './timeline/recoveryNotice';
-/** @internal */
-export type { TimelineChange, TimelineMarks } from './timeline/Track';
+export * from './views/summarizeApp';
+/** @internal */
+export * from './views/volumeText';

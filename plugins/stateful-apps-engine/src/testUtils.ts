@@ -6,5 +6,5 @@
  */
 export * from './__fixtures__';
 export * from './create/__testUtils__';
-export * from './repair/__testUtils__';
+export * from './operations/__testUtils__';
 export * from './__testUtils__/underSource';

@@ -5,8 +5,8 @@ import {
   RepairPlan,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 
 const STEP_MS = 4_000;
 

@@ -69,7 +69,7 @@ export const formFieldExtensions = [
     name: 'backup-picker',
     params: {
       field: () =>
-        import('./features/scaffolder/recovery/fields').then(
+        import('./features/operations/forms/fields').then(
           module => module.backupField,
         ),
     },
@@ -78,7 +78,7 @@ export const formFieldExtensions = [
     name: 'plan-review',
     params: {
       field: () =>
-        import('./features/scaffolder/recovery/fields').then(
+        import('./features/operations/forms/fields').then(
           module => module.planField,
         ),
     },

@@ -1,8 +1,8 @@
 import { timestamps } from '../clock/timestamps';
+import { isPodReady } from '../machinery/isPodReady';
+import { matchesSelector } from '../machinery/matchesSelector';
 import { Clock, KubeObject, ObjectStore } from '../types';
-import { isPodReady } from './isPodReady';
 import { keyOf } from './keyOf';
-import { matchesSelector } from './matchesSelector';
 import { splitKey } from './splitKey';
 import { WorkQueue } from './WorkQueue';
 

@@ -1,9 +1,9 @@
 import { timestamps } from '../clock/timestamps';
+import { isPodReady } from '../machinery/isPodReady';
+import { matchesSelector } from '../machinery/matchesSelector';
+import { readyCondition } from '../machinery/readyCondition';
 import { Clock, KubeObject, ObjectStore, Random } from '../types';
-import { isPodReady } from './isPodReady';
 import { keyOf } from './keyOf';
-import { matchesSelector } from './matchesSelector';
-import { readyCondition } from './readyCondition';
 import { splitKey } from './splitKey';
 import { WorkQueue } from './WorkQueue';
 

@@ -1,5 +1,5 @@
+import { readyCondition } from '../machinery/readyCondition';
 import { Clock, KubeObject, ObjectStore } from '../types';
-import { readyCondition } from './readyCondition';
 
 const PERIOD_MS = 20_000;
 /** How long a node may be missing before its pods are deleted. */

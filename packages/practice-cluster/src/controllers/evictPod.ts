@@ -1,6 +1,6 @@
+import { isPodReady } from '../machinery/isPodReady';
+import { matchesSelector } from '../machinery/matchesSelector';
 import { ApiError, KubeObject, ObjectStore } from '../types';
-import { isPodReady } from './isPodReady';
-import { matchesSelector } from './matchesSelector';
 
 const BUDGETS = 'poddisruptionbudgets';
 

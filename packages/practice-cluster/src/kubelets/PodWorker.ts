@@ -1,6 +1,6 @@
 import { between } from '../clock/between';
 import { ScopedClock } from '../clock/ScopedClock';
-import { EventRecorder } from '../controllers/EventRecorder';
+import { EventRecorder } from '../machinery/EventRecorder';
 import { PodIdentity } from '../programs/Command';
 import { Network } from '../programs/Network';
 import { Volume } from '../programs/Volume';
@@ -8,9 +8,9 @@ import { Clock, KubeObject, ObjectStore, Random } from '../types';
 import { ContainerSlot } from './ContainerSlot';
 import { Surroundings } from './ContainerSpec';
 import { Machine } from './Machine';
+import { MountError } from './MountError';
 import { PodHost } from './PodHost';
 import { podStatus } from './podStatus';
-import { MountError } from './MountError';
 import { podDirectory, podVolumes } from './podVolumes';
 import { refreshVolumes } from './refreshVolumes';
 

@@ -1,4 +1,4 @@
-import { isPodReady } from '../controllers/isPodReady';
+import { isPodReady } from '../machinery/isPodReady';
 import { KubeObject } from '../types';
 
 /** Reasons that alternate for the same problem. */

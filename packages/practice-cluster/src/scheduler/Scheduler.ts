@@ -1,10 +1,10 @@
 import { between } from '../clock/between';
 import { timestamps } from '../clock/timestamps';
-import { EventRecorder } from '../controllers/EventRecorder';
 import { keyOf } from '../controllers/keyOf';
 import { splitKey } from '../controllers/splitKey';
-import { claimNameOf } from '../machinery/claimNameOf';
 import { storageNames } from '../controllers/storage/storageNames';
+import { claimNameOf } from '../machinery/claimNameOf';
+import { EventRecorder } from '../machinery/EventRecorder';
 import { Clock, KubeObject, ObjectStore, Random } from '../types';
 import { chooseNode } from './chooseNode';
 import { explainPodRefusal } from './explainPodRefusal';

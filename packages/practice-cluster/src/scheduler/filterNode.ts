@@ -1,4 +1,4 @@
-import { matchesSelector } from '../controllers/matchesSelector';
+import { matchesSelector } from '../machinery/matchesSelector';
 import { KubeObject } from '../types';
 import { insufficientResources } from './insufficientResources';
 import { meets } from './meets';

@@ -1,4 +1,4 @@
-import { matchesSelector } from '../controllers/matchesSelector';
+import { matchesSelector } from '../machinery/matchesSelector';
 import { KubeObject } from '../types';
 
 /** Whether a term of `holder`'s pod affinity is about `target`. */

@@ -1,5 +1,5 @@
-import { readyCondition } from '../controllers/readyCondition';
 import { createWorld } from '../createWorld';
+import { readyCondition } from '../machinery/readyCondition';
 
 const START = Date.parse('2026-11-22T09:00:00Z');
 

@@ -1,8 +1,5 @@
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { requireOwnVolume } from './appVolumes';
 
 const OWN = 'data-db-0-staged-v1';

@@ -1,4 +1,4 @@
-import { backupView } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { backupView } from '@stateful-apps/engine/testUtils';
 import { backendError } from './backendError';
 
 /** Backups as the backend has them. A run or rehearsal ends when it is read for the second time. */

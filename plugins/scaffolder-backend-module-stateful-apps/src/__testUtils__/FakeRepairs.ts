@@ -6,14 +6,9 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  approvedRun,
-  restorePlanView,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { approvedRun, restorePlanView } from '@stateful-apps/engine/testUtils';
 
 /** In-memory repairs. A repair advances one step each time it is read. */
 export class FakeRepairs {

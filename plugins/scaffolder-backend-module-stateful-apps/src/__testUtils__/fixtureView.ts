@@ -1,9 +1,6 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { assessApp } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  FixtureName,
-  loadFixture,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { assessApp } from '@stateful-apps/engine/status';
+import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
 
 /** The backend's view of a recorded cluster. */
 export function fixtureView(name: FixtureName): AppView {

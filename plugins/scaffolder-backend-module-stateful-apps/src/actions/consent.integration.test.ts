@@ -1,4 +1,4 @@
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
@@ -7,7 +7,7 @@ import { fixtureView } from '../__testUtils__/fixtureView';
 
 // This builder has no types, so the package does not export it.
 const { chartApp } = jest.requireActual(
-  `${ROOT}/plugins/stateful-apps-common/src/__testUtils__/chartApp`,
+  `${ROOT}/plugins/stateful-apps-engine/src/__testUtils__/chartApp`,
 );
 
 const OPERATION = 'stateful-apps:operation';

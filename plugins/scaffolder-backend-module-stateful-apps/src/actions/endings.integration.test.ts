@@ -1,7 +1,4 @@
-import {
-  loadFixture,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { backendError } from '../__testUtils__/backendError';
 import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import { fixtureView } from '../__testUtils__/fixtureView';

@@ -1,8 +1,5 @@
 import { JsonObject } from '@backstage/types';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';

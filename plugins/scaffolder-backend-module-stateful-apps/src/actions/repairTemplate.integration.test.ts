@@ -1,7 +1,4 @@
-import {
-  loadFixture,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';

@@ -1,7 +1,4 @@
-import {
-  loadFixture,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { backendError } from '../__testUtils__/backendError';
 import { fixtureView } from '../__testUtils__/fixtureView';

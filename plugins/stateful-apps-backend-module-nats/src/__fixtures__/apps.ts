@@ -1,11 +1,9 @@
 import { detectApp } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  assessApp,
-  parseMemberAnswers,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { parseMemberAnswers } from '@stateful-apps/engine/probe';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { detectNats } from '../detectNats';
 import { parseNats, PATHS } from '../parseNats';
 

@@ -5,8 +5,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { openDatabase } from '../lib/database/openDatabase';
-import { RepairDependencies } from '../repair/execute/RepairDependencies';
-import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
+import { RepairDependencies } from '../operations/execute/RepairDependencies';
+import { DatabaseRepairJournal } from '../operations/journal/DatabaseRepairJournal';
 import { approvedRun } from './approvedRun';
 import { FakeRepairGateway } from './FakeRepairGateway';
 import { KillableProcess } from './KillableProcess';

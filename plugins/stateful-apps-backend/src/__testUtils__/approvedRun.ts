@@ -1,9 +1,7 @@
-import { randomUUID } from 'node:crypto';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { randomUUID } from 'node:crypto';
 
 /** A quorum repair that was just approved. */
 export function approvedRun(

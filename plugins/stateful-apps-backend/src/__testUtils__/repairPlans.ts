@@ -6,9 +6,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  planRepair,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
 
 /** The process in a pod, as a plan pins it. */
 export function pinOf({ pods, probes }: AppInputs, ordinal: number): ServerPin {

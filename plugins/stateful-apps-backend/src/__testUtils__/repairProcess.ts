@@ -1,12 +1,9 @@
 import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import {
-  onEmptyDir,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
-import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import { onEmptyDir, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import knexFactory from 'knex';
 import { systemClock } from '../lib/clock';
 import { startExecutor } from './startExecutor';

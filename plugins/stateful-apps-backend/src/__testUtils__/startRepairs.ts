@@ -1,24 +1,22 @@
-import { createServer } from 'node:http';
-import { AddressInfo } from 'node:net';
 import { mockErrorHandler, mockServices } from '@backstage/backend-test-utils';
-import {
-  AppInputs,
-  assessApp,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { assessApp } from '@stateful-apps/engine/status';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import express from 'express';
 import { Knex } from 'knex';
+import { createServer } from 'node:http';
+import { AddressInfo } from 'node:net';
 import { Clock } from '../lib/clock';
 import { openDatabase } from '../lib/database/openDatabase';
+import { DatabaseRepairBackups } from '../operations/backup/DatabaseRepairBackups';
+import { DefaultRepairService } from '../operations/DefaultRepairService';
+import { RepairExecutor } from '../operations/execute/RepairExecutor';
+import { DatabaseRepairJournal } from '../operations/journal/DatabaseRepairJournal';
+import { createRepairRouter } from '../operations/router';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
-import { DefaultRepairService } from '../repair/DefaultRepairService';
-import { RepairExecutor } from '../repair/execute/RepairExecutor';
-import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
-import { createRepairRouter } from '../repair/router';
-import { AppLookup } from '../state/AppLookup';
-import { AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
+import { AppLookup } from '../status/AppLookup';
+import { AppStore } from '../status/AppStore';
+import { ClusterDirectory } from '../status/sources';
 import { FakeRepairGateway } from './FakeRepairGateway';
 import { ManualClock } from './ManualClock';
 

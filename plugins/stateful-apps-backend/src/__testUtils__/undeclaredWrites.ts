@@ -1,13 +1,13 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
-import { isDeclared } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { RepairObjectRef } from '@stateful-apps/backstage-plugin-node';
+import { isDeclared } from '@stateful-apps/engine/testUtils';
 import {
   ActingGateway,
   ActionContext,
   ActionHandler,
-} from '../repair/actions/ActionContext';
-import { ACTIONS } from '../repair/actions/perform';
+} from '../operations/actions/ActionContext';
+import { ACTIONS } from '../operations/actions/perform';
 
 const VERBS: Record<PropertyKey, string | undefined> = {
   createObject: 'create',

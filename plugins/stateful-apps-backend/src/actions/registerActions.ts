@@ -1,4 +1,4 @@
-import { explainApp } from '@stateful-apps/backstage-plugin-common/internal';
+import { explainApp } from '@stateful-apps/engine/actions';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from '../context/actionsRegistry';
 import { registerForecast } from './registerForecast';

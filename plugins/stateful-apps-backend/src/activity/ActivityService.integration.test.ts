@@ -1,7 +1,7 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { openDatabase } from '../lib/database/openDatabase';
-import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
+import { DatabaseRepairJournal } from '../operations/journal/DatabaseRepairJournal';
 import { ActivityService } from './ActivityService';
 
 const ref = name => ({ cluster: 'a', namespace: 'b', name });

@@ -15,8 +15,8 @@ import { CallAuditor } from '../auth/CallAuditor';
 import { AppAccess } from '../auth/createAppAccess';
 import { appColumns } from '../lib/database/queries';
 import { CallOptions } from '../lib/http';
-import { RepairRow } from '../repair/journal/rows';
-import { AppStore } from '../state/AppStore';
+import { RepairRow } from '../operations/journal/rows';
+import { AppStore } from '../status/AppStore';
 
 /** How many runs are read at once for a caller who may read only some. */
 const BATCH = 2_000;

@@ -7,9 +7,9 @@ import {
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { selectAppsForEntity } from '@stateful-apps/backstage-plugin-common/internal';
+import { selectAppsForEntity } from '@stateful-apps/engine/apps';
 import { Clock } from '../lib/clock';
-import { AppRecord } from '../state/AppStore';
+import { AppRecord } from '../status/AppStore';
 import { candidateOf } from './entitySelection';
 
 /** Cache lifetime: a new annotation shows up within about this time. */

@@ -4,7 +4,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { AppEntities } from './AppEntities';
 
 const CLAIMING = 'component:default/claiming';

@@ -9,7 +9,7 @@ import { CreateSettings } from '../create/settings';
 import { withDeadline } from '../lib/async';
 import { Clock } from '../lib/clock';
 import { principalKey } from '../lib/http';
-import { AppRecord } from '../state/AppStore';
+import { AppRecord } from '../status/AppStore';
 import { AnnotatedEntities } from './AnnotatedEntities';
 
 /** Cache lifetime of the entities that a reader can see. */

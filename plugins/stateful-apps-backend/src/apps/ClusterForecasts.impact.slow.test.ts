@@ -5,7 +5,7 @@ import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { expectDescribed } from '../__testUtils__/openApi';
 import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { AppLookup } from '../state/AppLookup';
+import { AppLookup } from '../status/AppLookup';
 
 jest.setTimeout(60_000);
 

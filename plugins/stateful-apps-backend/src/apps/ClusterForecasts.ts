@@ -15,31 +15,33 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  hasUnlocatedData,
+  impactOf,
+  NodeFacts,
+  worstImpact,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
   countOutcomes,
   decideGate,
   describeCoverage,
   describeUnaffected,
   forecast,
   forecastSortKey,
-  impactOf,
   isRecovering,
-  isReturning,
-  hasUnlocatedData,
-  NodeFacts,
   parseAcceptance,
   selectNodes,
   worseOutcome,
-  worstImpact,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/forecast';
+import { isReturning } from '@stateful-apps/engine/status';
 import { z } from 'zod';
 import { AppOwners } from '../auth/owners';
-import { LeftoversService } from '../leftovers/LeftoversService';
+import { LeftoversService } from '../deletedApps/LeftoversService';
 import { systemClock } from '../lib/clock';
 import { CallOptions } from '../lib/http';
 import { nextTurn } from '../lib/nextTurn';
-import { AppLookup } from '../state/AppLookup';
-import { AppRecord, AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
+import { AppLookup } from '../status/AppLookup';
+import { AppRecord, AppStore } from '../status/AppStore';
+import { ClusterDirectory } from '../status/sources';
 import { ClusterStore, ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DrainCache } from './DrainCache';
 import { forecastDeletedApp } from './forecastDeletedApp';

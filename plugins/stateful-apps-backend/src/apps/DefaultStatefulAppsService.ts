@@ -19,31 +19,33 @@ import {
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import {
-  advise,
-  appUidOf,
-  compareServerViews,
   drainOrder,
   forecast,
   notCheckedByForecast,
-  replacementView,
   selectNodes,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/forecast';
+import { advise } from '@stateful-apps/engine/recommendations';
+import {
+  compareServerViews,
+  replacementView,
+} from '@stateful-apps/engine/status';
 import { z } from 'zod';
 import { AccessControl } from '../auth/AccessControl';
 import { AppOwners, describedComponent } from '../auth/owners';
 import { CreateSettings } from '../create/settings';
-import { HistoryStore } from '../history/HistoryStore';
-import { LeftoversService } from '../leftovers/LeftoversService';
-import { DeletedApps } from '../leftovers/DeletedApps';
+import { DeletedApps } from '../deletedApps/DeletedApps';
+import { LeftoversService } from '../deletedApps/LeftoversService';
+import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock, isoTime } from '../lib/clock';
 import { CallOptions, principalKey } from '../lib/http';
 import { AppLogs } from '../logs/AppLogs';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { AppLookup } from '../state/AppLookup';
-import { AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
-import { TimelineStore } from '../timeline/TimelineStore';
+import { HistoryStore } from '../records/HistoryStore';
+import { AppLookup } from '../status/AppLookup';
+import { AppStore } from '../status/AppStore';
+import { ClusterDirectory } from '../status/sources';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
 import { AppLister } from './AppLister';

@@ -1,15 +1,13 @@
-import { drainOrder } from '@stateful-apps/backstage-plugin-common/internal';
+import { drainOrder } from '@stateful-apps/engine/forecast';
 import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { AppLookup } from '../state/AppLookup';
+import { AppLookup } from '../status/AppLookup';
 
-jest.mock('@stateful-apps/backstage-plugin-common/internal', () => {
-  const real = jest.requireActual(
-    '@stateful-apps/backstage-plugin-common/internal',
-  );
+jest.mock('@stateful-apps/engine/forecast', () => {
+  const real = jest.requireActual('@stateful-apps/engine/forecast');
   return { ...real, drainOrder: jest.fn(real.drainOrder) };
 });
 

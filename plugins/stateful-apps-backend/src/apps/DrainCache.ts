@@ -1,17 +1,17 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   DrainStep,
   ForecastImpact,
   ForecastOutcome,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  drainOrder,
   impactOf,
   memoizeFrozen,
   NodeFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { AppLookup } from '../state/AppLookup';
-import { AppRecord } from '../state/AppStore';
+import { drainOrder } from '@stateful-apps/engine/forecast';
+import { isDeepStrictEqual } from 'node:util';
+import { AppLookup } from '../status/AppLookup';
+import { AppRecord } from '../status/AppStore';
 import { ClusterWatcher } from '../watch/types';
 
 type Drain = Pick<DrainStep, 'node' | 'identities'> & {

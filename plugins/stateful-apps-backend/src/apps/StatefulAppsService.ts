@@ -24,7 +24,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { CallOptions } from '../lib/http';
-import { AppRecord } from '../state/AppStore';
+import { AppRecord } from '../status/AppStore';
 
 /** Which apps the caller may read. Only the authorizing decorator sets it. */
 export type AppFilter = (record: AppRecord) => boolean;

@@ -1,7 +1,7 @@
 import { FeatureContext } from '../core/FeatureContext';
 import { CreateSettings } from '../create/settings';
-import { DeletedApps } from '../leftovers/DeletedApps';
-import { LeftoversService } from '../leftovers/LeftoversService';
+import { DeletedApps } from '../deletedApps/DeletedApps';
+import { LeftoversService } from '../deletedApps/LeftoversService';
 import { AppLogs } from '../logs/AppLogs';
 import { AppEntities } from './AppEntities';
 import { AuditedStatefulAppsService } from './AuditedStatefulAppsService';

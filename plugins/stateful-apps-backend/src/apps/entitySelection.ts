@@ -15,19 +15,19 @@ import {
   ClusterStatusView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { findAnnotationErrors } from '@stateful-apps/backstage-plugin-common/internal';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import {
   barePodQueries,
   clustersOfEntity,
   explainMissingApps,
-  findAnnotationErrors,
   selectAppsForEntity,
   StatefulSetCandidate,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { AppResource } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/apps';
 import { CreateSettings } from '../create/settings';
-import { KnownApp } from '../leftovers/KnownApps';
-import { AppRecord } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
+import { KnownApp } from '../deletedApps/KnownApps';
+import { AppRecord } from '../status/AppStore';
+import { ClusterDirectory } from '../status/sources';
 import { FleetWatcher } from '../watch/types';
 
 /** Running pods without a controller that the entity's annotations may select. */

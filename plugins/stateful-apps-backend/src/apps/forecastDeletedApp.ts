@@ -6,12 +6,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
-  forecast,
   projectObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { forecast } from '@stateful-apps/engine/forecast';
 import { systemClock } from '../lib/clock';
-import { gatherInputs } from '../state/gatherInputs';
-import { withWholeCluster } from '../state/withWholeCluster';
+import { gatherInputs } from '../status/gatherInputs';
+import { withWholeCluster } from '../status/withWholeCluster';
 import { ClusterWatcher } from '../watch/types';
 
 /**

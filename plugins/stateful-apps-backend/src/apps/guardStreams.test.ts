@@ -2,7 +2,7 @@ import { AppStreamMessage } from '@stateful-apps/backstage-plugin-common';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { guardAppStream, ReadableApps } from './guardStreams';
 
 /** Yields a heartbeat every ten seconds of the clock. */

@@ -3,7 +3,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
-import { AppRecord, AppStore } from '../state/AppStore';
+import { AppRecord, AppStore } from '../status/AppStore';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 
 /**

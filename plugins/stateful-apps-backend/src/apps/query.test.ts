@@ -1,8 +1,6 @@
-import {
-  assessApp,
-  summarizeApp,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { countStates, matchesQuery, pageOfRows } from './query';
 
 describe('the search', () => {

@@ -14,8 +14,8 @@ import {
 import { z } from 'zod';
 import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
 import { storedText } from '../lib/schemas';
-import { AppRecord } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
+import { AppRecord } from '../status/AppStore';
+import { ClusterDirectory } from '../status/sources';
 import { ClusterFilter, ListAppsRequest } from './StatefulAppsService';
 
 /** Encodes the position after which the next page starts. */

@@ -7,7 +7,7 @@ import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { AppMatcher } from '../auth/AppType';
 import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 
 /** What a caller may see. */

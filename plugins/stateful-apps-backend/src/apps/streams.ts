@@ -8,8 +8,8 @@ import {
 import { Wakeup } from '../lib/async';
 import { Clock, isoTime } from '../lib/clock';
 import { AppLog } from '../logs/AppLog';
-import { AppRecord, AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
+import { AppRecord, AppStore } from '../status/AppStore';
+import { ClusterDirectory } from '../status/sources';
 import { visibleClusters } from './query';
 import { AppFilter, ClusterFilter } from './StatefulAppsService';
 

@@ -21,11 +21,10 @@ import {
 import {
   AccessRules,
   accessScope,
+  CONNECT,
   limitsLogsOf,
   matchesNamespace,
   parseAccessRules,
-  CONNECT,
-  SetupFacts,
   summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -33,6 +32,7 @@ import {
   inNamespace,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
+import { SetupFacts } from '@stateful-apps/engine/setup';
 import { isUserInPerson, PIPELINE_PERMISSIONS } from './callers';
 import { ParentGroups } from './ParentGroups';
 import { PolicyDefault, testPolicy } from './testPolicy';

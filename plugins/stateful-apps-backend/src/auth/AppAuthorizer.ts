@@ -24,8 +24,8 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state/AppStore';
-import { Recreations } from '../state/Recreations';
+import { AppStore } from '../status/AppStore';
+import { Recreations } from '../status/Recreations';
 import { AccessControl } from './AccessControl';
 import { AppMatcher } from './AppType';
 import { decide } from './decide';

@@ -11,7 +11,7 @@ import {
   statefulAppResourceRef,
   statefulAppsPermissionRules,
 } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { namespacePatternRule } from './AccessControl';
 import { AppOwners } from './owners';
 

@@ -1,8 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { openDatabase } from '../lib/database/openDatabase';

@@ -5,15 +5,15 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  isForeignBackup,
-  isOfEarlierApp,
   parseAsideClaim,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { isForeignBackup } from '@stateful-apps/engine/backups';
+import { isOfEarlierApp } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { appColumns } from '../lib/database/queries';
-import { InheritanceLookup } from '../state/sources';
+import { InheritanceLookup } from '../status/sources';
 import { ClusterStore } from '../watch/types';
 import { AppOwners, OwnedApp } from './owners';
 

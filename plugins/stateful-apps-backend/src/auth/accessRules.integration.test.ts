@@ -21,7 +21,7 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
 import { openDatabase } from '../lib/database/openDatabase';
 import { hasRecipients, notifyOwners } from '../notifications/notifyOwners';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { createAppAccess } from './createAppAccess';
 
 jest.setTimeout(60_000);

@@ -9,7 +9,7 @@ import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { createAppAccess } from './createAppAccess';
 
 jest.setTimeout(60_000);

@@ -5,7 +5,7 @@ import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
 import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { createAppAccess } from './createAppAccess';
 
 const TEAM = 'group:default/team';

@@ -9,16 +9,15 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
-  describedEntity,
   formatAppName,
   matchesNamespace,
-  Ownership,
-  SetupFacts,
   StatefulSetFacts,
   tryParseAppId,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { describedEntity, Ownership } from '@stateful-apps/engine/create';
+import { SetupFacts } from '@stateful-apps/engine/setup';
 import { Clock } from '../lib/clock';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { DerivedOwners } from './DerivedOwners';
 import { CATALOG_SILENT, EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';

@@ -1,9 +1,9 @@
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { FeatureContext } from '../core/FeatureContext';
-import { Prunable } from '../history/retention';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { AdminAlerts } from '../notifications/AdminAlerts';
 import { IncidentRecipients } from '../notifications/IncidentRecipients';
+import { Prunable } from '../records/retention';
 import { Rehearsals } from './rehearsal/Rehearsals';
 import {
   BackupStorage,

@@ -1,8 +1,5 @@
 import { BackupDiff, KeyChange } from '@stateful-apps/backstage-plugin-common';
-import {
-  compareState,
-  diffKeys,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { compareState, diffKeys } from '@stateful-apps/engine/backups';
 import { digestSnapshot } from './snapshot/contents';
 
 const MAX_ITEMS = 1000;

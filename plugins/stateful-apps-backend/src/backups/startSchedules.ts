@@ -3,11 +3,11 @@ import {
   RootConfigService,
 } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
-import { Prunable } from '../history/retention';
 import { Clock } from '../lib/clock';
 import { Sender } from '../notifications/notifyOwners';
 import { readNotificationDelay } from '../notifications/OwnerNotifier';
-import { AppStore } from '../state/AppStore';
+import { Prunable } from '../records/retention';
+import { AppStore } from '../status/AppStore';
 import { BackupMonitor } from './runs/BackupMonitor';
 import { BackupNotifier } from './runs/BackupNotifier';
 import { BackupRuns } from './runs/BackupRuns';

@@ -1,12 +1,12 @@
-import { PluginContext } from '../context/createContext';
-import { loadHistory } from '../history/loadHistory';
-import { AppStore } from '../state/AppStore';
-import { startAssessing } from '../state/startAssessing';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
-import { TimelineStore } from '../timeline/TimelineStore';
-import { DefaultFleetWatcher } from '../watch/DefaultFleetWatcher';
 import { AppAccess } from '../auth/createAppAccess';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
+import { PluginContext } from '../context/createContext';
+import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
+import { TimelineStore } from '../history/timeline/TimelineStore';
+import { loadHistory } from '../records/loadHistory';
+import { AppStore } from '../status/AppStore';
+import { startAssessing } from '../status/startAssessing';
+import { DefaultFleetWatcher } from '../watch/DefaultFleetWatcher';
 
 /** What each feature builds on: the services, the live state of the apps, and who may use them. */
 export type FeatureContext = PluginContext &

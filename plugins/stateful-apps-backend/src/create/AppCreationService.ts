@@ -11,10 +11,7 @@ import {
   DeleteAppResult,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppSubject,
-  PreflightFacts,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppSubject, PreflightFacts } from '@stateful-apps/engine/create';
 import { Request } from 'express';
 
 /** The caller of a creation or deletion. */

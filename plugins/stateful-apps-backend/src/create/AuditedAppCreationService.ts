@@ -11,10 +11,8 @@ import {
   ObjectChange,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppSubject,
-  nameObject,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
+import { AppSubject } from '@stateful-apps/engine/create';
 import { CallAuditor, Outcome } from '../auth/CallAuditor';
 import {
   AppCreationService,

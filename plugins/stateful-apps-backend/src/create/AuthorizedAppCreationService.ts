@@ -22,12 +22,12 @@ import {
 import {
   formatAppName,
   matchesNamespace,
-  Ownership,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { Ownership } from '@stateful-apps/engine/create';
 import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
 import { AppMatcher } from '../auth/AppType';
 import { AppOwners } from '../auth/owners';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import {
   AppCreationService,
   CreationCall,

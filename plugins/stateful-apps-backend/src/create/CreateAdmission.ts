@@ -11,19 +11,18 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   isOurs,
-  PreflightFacts,
   projectObject,
-  readOwnership,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { PreflightFacts, readOwnership } from '@stateful-apps/engine/create';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { AppOwners } from '../auth/owners';
-import { entityRefsOf } from '../state/entityRefsOf';
-import { TimelineStore } from '../timeline/TimelineStore';
+import { TimelineStore } from '../history/timeline/TimelineStore';
+import { entityRefsOf } from '../status/entityRefsOf';
 import { disallowedImages } from './allowedImages';
 import { findObjects } from './findObjects';
 import { CreateSettings } from './settings';

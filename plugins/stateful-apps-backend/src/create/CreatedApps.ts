@@ -10,27 +10,29 @@ import {
   RepairAction,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  assessPreflight,
   ChangeFacts,
   ConsulProbe,
-  diffObject,
-  ExistingApp,
   matchesNamespace,
-  minQuorumWarnings,
-  missingPages,
   nameObject,
-  readOptions,
   replicasOf,
-  resolveUpdate,
   setOf,
-  whyNotApplied,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway, Gateway } from '@stateful-apps/backstage-plugin-node';
+import {
+  assessPreflight,
+  diffObject,
+  ExistingApp,
+  minQuorumWarnings,
+  missingPages,
+  readOptions,
+  resolveUpdate,
+  whyNotApplied,
+} from '@stateful-apps/engine/create';
 import { readKubeObject } from '../gateway/kubeObject';
 import { Clock, isoTime } from '../lib/clock';
 import { probeCertificate } from '../probe/probeCertificate';
 import { ProbeTarget } from '../probe/probeTargets';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { FleetWatcher } from '../watch/types';
 import { disallowedImages, matchesImage } from './allowedImages';
 import { gatherPreflightFacts } from './preflight/gatherPreflightFacts';

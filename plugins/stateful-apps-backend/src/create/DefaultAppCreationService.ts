@@ -20,24 +20,26 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  assessPreflight,
   formatAppName,
-  judgedVersion,
   matchesNamespace,
   nameObject,
-  PreflightFacts,
-  shrinksFirst,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { ClaimRecords } from '../history/ClaimRecords';
-import { DeletedApps } from '../leftovers/DeletedApps';
+import {
+  assessPreflight,
+  judgedVersion,
+  PreflightFacts,
+  shrinksFirst,
+} from '@stateful-apps/engine/create';
+import { DeletedApps } from '../deletedApps/DeletedApps';
 import { Clock } from '../lib/clock';
-import { AppStore } from '../state/AppStore';
-import { InputsSource } from '../state/sources';
-import { snapshotsNamedAfter } from '../state/unclaimed';
+import { ClaimRecords } from '../records/ClaimRecords';
+import { AppStore } from '../status/AppStore';
+import { InputsSource } from '../status/sources';
+import { snapshotsNamedAfter } from '../status/unclaimed';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
 import {
   AppCreationService,

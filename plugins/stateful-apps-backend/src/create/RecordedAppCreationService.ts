@@ -9,12 +9,9 @@ import {
   DeleteAppResult,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  Action,
-  describeAction,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { Action, describeAction } from '@stateful-apps/engine/history';
+import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { Clock, isoTime } from '../lib/clock';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import {
   AppCreationService,
   CreationCall,

@@ -2,7 +2,7 @@ import {
   buildApp,
   PreflightFinding,
 } from '@stateful-apps/backstage-plugin-common';
-import { PreflightFacts } from '@stateful-apps/backstage-plugin-common/internal';
+import { PreflightFacts } from '@stateful-apps/engine/create';
 
 interface PodSpec {
   containers?: Array<{ image?: string }>;

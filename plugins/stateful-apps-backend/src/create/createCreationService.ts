@@ -1,5 +1,5 @@
 import { FeatureContext } from '../core/FeatureContext';
-import { DeletedApps } from '../leftovers/DeletedApps';
+import { DeletedApps } from '../deletedApps/DeletedApps';
 import { AppCreationService } from './AppCreationService';
 import { AuditedAppCreationService } from './AuditedAppCreationService';
 import { AuthorizedAppCreationService } from './AuthorizedAppCreationService';

@@ -6,19 +6,18 @@ import {
   ObjectChange,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  ExistingApp,
   formatAppName,
-  hasDataOnClaim,
-  judgeDeletion,
   nameObject,
   projectObject,
-  readOptions,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { ClaimRecords } from '../history/ClaimRecords';
+import { ExistingApp, readOptions } from '@stateful-apps/engine/create';
+import { judgeDeletion } from '@stateful-apps/engine/operations';
+import { hasDataOnClaim } from '@stateful-apps/engine/status';
+import { ClaimRecords } from '../records/ClaimRecords';
 import { findObjects, FoundObject } from './findObjects';
 import { explainFailure, WriteProblem } from './write/errors';
 import { requireManaged, requireNotAborted } from './write/preconditions';

@@ -3,11 +3,9 @@ import {
   NamespaceChoice,
   StorageClassChoice,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  StorageClassFacts,
-  takesPods,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { StorageClassFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
+import { takesPods } from '@stateful-apps/engine/status';
 import { WatchedCluster } from '../watch/types';
 import { knownObjects, readNamespace } from './preflight/clusterReads';
 

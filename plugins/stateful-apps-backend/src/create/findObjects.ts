@@ -6,17 +6,14 @@ import {
   MANAGED_BY,
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  commonOwnership,
-  formatAppName,
-  Ownership,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
   WRITABLE_RESOURCES,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
+import { commonOwnership, Ownership } from '@stateful-apps/engine/create';
 import { KubeObject, readKubeObject } from '../gateway/kubeObject';
 
 /** An object that may have to be deleted. */

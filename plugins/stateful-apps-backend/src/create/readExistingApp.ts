@@ -3,7 +3,6 @@ import {
   KubernetesObject,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  ExistingApp,
   isOurs,
   LABEL_NAME,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -11,6 +10,7 @@ import {
   CreateGateway,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
+import { ExistingApp } from '@stateful-apps/engine/create';
 
 /**
  * Reads the objects that hold an app's settings.

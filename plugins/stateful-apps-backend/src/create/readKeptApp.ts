@@ -8,7 +8,7 @@ import {
   describeKeptApp,
   filledClaims,
   KeptApp,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/create';
 import { readKubeObject } from '../gateway/kubeObject';
 import { knownObjects } from './preflight/clusterReads';
 import { PreflightSources } from './preflight/gatherPreflightFacts';

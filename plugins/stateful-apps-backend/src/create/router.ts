@@ -2,8 +2,8 @@ import { HttpAuthService } from '@backstage/backend-plugin-api';
 import {
   APP_PATH,
   parseCreateAppRequest,
-  readAppSubject,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { readAppSubject } from '@stateful-apps/engine/create';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { jsonRoutes } from '../lib/apiRoutes';

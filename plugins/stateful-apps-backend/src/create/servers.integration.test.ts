@@ -10,12 +10,12 @@ import {
   projectObject,
   setOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { webcrypto } from 'crypto';
 import { consulRequest } from '../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../__testUtils__/FakeCreateGateway';
 import { makeView } from '../__testUtils__/makeView';
-import { AppRecord } from '../state/AppStore';
+import { AppRecord } from '../status/AppStore';
 import { DefaultAppCreationService } from './DefaultAppCreationService';
 
 const NEWER = { resources: { limits: { memory: '1Gi' } } };

@@ -1,7 +1,6 @@
 import { Config } from '@backstage/config';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AllowedSettings,
   asRecord,
   connectCommand,
   DefaultImages,
@@ -10,10 +9,10 @@ import {
   parseDefaultMetadata,
   parseNamespaceList,
   POD_OPTIONS,
-  PreflightFacts,
   readDefaultImages,
   splitList,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { AllowedSettings, PreflightFacts } from '@stateful-apps/engine/create';
 import { withConfigProblems } from '../lib/config';
 import { readWatchScope } from '../watch/watchScope';
 

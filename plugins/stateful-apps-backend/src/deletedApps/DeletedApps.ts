@@ -14,21 +14,19 @@ import {
   statefulAppsAppReadPermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  isForeignBackup,
-  VolumeSnapshotFacts,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { VolumeSnapshotFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppResource,
   CreateGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import { isForeignBackup } from '@stateful-apps/engine/backups';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { BackupRepository } from '../backups/types';
 import { readKubeObject } from '../gateway/kubeObject';
+import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock } from '../lib/clock';
-import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { KnownApp, KnownApps } from './KnownApps';
 import { watchedRemains } from './watchedRemains';

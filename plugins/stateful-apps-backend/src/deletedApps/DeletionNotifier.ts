@@ -1,14 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
-import {
-  groupBy,
-  isShortLived,
-  nextDigestAt,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { groupBy } from '@stateful-apps/backstage-plugin-common/internal';
+import { isShortLived, nextDigestAt } from '@stateful-apps/engine/deletedApps';
 import { Clock } from '../lib/clock';
 import { adviceAfter, retryDelayMs } from '../notifications/failures';
-import { FleetController } from '../state/FleetController';
-import { Recreations } from '../state/Recreations';
+import { FleetController } from '../status/FleetController';
+import { Recreations } from '../status/Recreations';
 import { FleetWatcher } from '../watch/types';
 import { DeletedApps } from './DeletedApps';
 import { DeletionSender } from './DeletionSender';

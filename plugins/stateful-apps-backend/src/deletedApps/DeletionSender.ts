@@ -1,11 +1,11 @@
 import { NotificationService } from '@backstage/plugin-notifications-node';
 import { AppRef, DeletedAppView } from '@stateful-apps/backstage-plugin-common';
+import { groupBy } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   deletionNotice,
   endedByDeletion,
-  groupBy,
   returnNotice,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/deletedApps';
 import { createHash } from 'node:crypto';
 import { AppOwners } from '../auth/owners';
 import { Clock, isoTime } from '../lib/clock';

@@ -11,8 +11,8 @@ import { AppOwners } from '../auth/owners';
 import { Clock, isoTime } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { appColumns, chunkRows } from '../lib/database/queries';
-import { AppRecord, AppStore } from '../state/AppStore';
-import { FleetController } from '../state/FleetController';
+import { AppRecord, AppStore } from '../status/AppStore';
+import { FleetController } from '../status/FleetController';
 import { ClusterStore, FleetWatcher } from '../watch/types';
 
 const TABLE = 'known_apps';

@@ -1,5 +1,5 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { LeftoversService } from './LeftoversService';
 

@@ -7,17 +7,17 @@ import {
 import {
   ClaimFacts,
   cleanText,
-  commonOwnership,
-  describeDeletedSet,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { commonOwnership } from '@stateful-apps/engine/create';
+import { describeDeletedSet } from '@stateful-apps/engine/status';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { CallAuditor } from '../auth/CallAuditor';
 import { AppOwners } from '../auth/owners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { Clock } from '../lib/clock';
 import { CallOptions } from '../lib/http';
-import { findUnclaimed, UnclaimedGroup } from '../state/unclaimed';
+import { findUnclaimed, UnclaimedGroup } from '../status/unclaimed';
 import { listClaimUsers } from '../watch/listClaimUsers';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DeletedApps } from './DeletedApps';

@@ -1,8 +1,8 @@
 import { RootConfigService } from '@backstage/backend-plugin-api';
-import { Prunable } from '../history/retention';
+import { TimelineStore } from '../history/timeline/TimelineStore';
 import { readNotificationDelay } from '../notifications/OwnerNotifier';
-import { Recreations } from '../state/Recreations';
-import { TimelineStore } from '../timeline/TimelineStore';
+import { Prunable } from '../records/retention';
+import { Recreations } from '../status/Recreations';
 import { DeletedApps } from './DeletedApps';
 import { DeletionNotifier } from './DeletionNotifier';
 import { DeletionSender } from './DeletionSender';

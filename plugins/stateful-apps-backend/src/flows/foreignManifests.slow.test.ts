@@ -1,5 +1,5 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { loadManifest } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadManifest } from '@stateful-apps/engine/testUtils';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import request from 'supertest';
 import { startChain } from '../__testUtils__/startChain';

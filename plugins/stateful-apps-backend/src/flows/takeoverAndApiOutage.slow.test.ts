@@ -1,10 +1,7 @@
-import {
-  STATUS_MARK,
-  UNKNOWN_SINCE_MARK,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { STATUS_MARK, UNKNOWN_SINCE_MARK } from '@stateful-apps/engine/history';
 import { BackupDriver } from '../__testUtils__/BackupDriver';
-import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
-import { toRow } from '../repair/journal/rows';
+import { DatabaseTimelineStore } from '../history/timeline/DatabaseTimelineStore';
+import { toRow } from '../operations/journal/rows';
 
 jest.setTimeout(120_000);
 

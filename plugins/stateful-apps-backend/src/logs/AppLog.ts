@@ -4,15 +4,17 @@ import {
   LogSourceView,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  HeldLogEntry,
   insertLogEntries,
-  LogSource,
-  logSourcesOf,
   PodFacts,
-  releaseLogEntries,
-  whyContainerEnded,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import {
+  HeldLogEntry,
+  LogSource,
+  logSourcesOf,
+  releaseLogEntries,
+  whyContainerEnded,
+} from '@stateful-apps/engine/logs';
 import { Clock } from '../lib/clock';
 import { Random } from '../watch/types';
 import { ContainerLog } from './ContainerLog';

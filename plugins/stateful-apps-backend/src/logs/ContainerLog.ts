@@ -4,12 +4,9 @@ import {
   LogEntry,
   LogSourceView,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  grantFix,
-  LogSource,
-  parseLogLine,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { LogSource, parseLogLine } from '@stateful-apps/engine/logs';
 import { Clock, sleep } from '../lib/clock';
 import { namesSetting } from '../lib/config';
 import { RetryPolicy } from '../watch/RetryPolicy';

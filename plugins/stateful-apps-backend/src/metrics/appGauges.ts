@@ -12,7 +12,7 @@ import {
 import { AppOwners } from '../auth/owners';
 import { BackupStatuses } from '../backups/runs/BackupStatuses';
 import { Clock } from '../lib/clock';
-import { AppRecord, AppStore } from '../state/AppStore';
+import { AppRecord, AppStore } from '../status/AppStore';
 import { FleetWatcher } from '../watch/types';
 import { watchAge } from './clusterGauges';
 import { clusterAttributes, Gauge, NO_VALUE, Sample } from './gauges';

@@ -1,9 +1,7 @@
 import { FreshnessState } from '@stateful-apps/backstage-plugin-common';
-import {
-  knownAsOf,
-  RESOURCE_NAMES,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { RESOURCE_NAMES } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
+import { knownAsOf } from '@stateful-apps/engine/status';
 import { Clock, isoTime } from '../lib/clock';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';
 import { clusterAttributes, Gauge, NO_VALUE, Sample } from './gauges';

@@ -3,20 +3,17 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   ProtectionState,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  hasEnded,
-  seriousProblems,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { hasEnded, seriousProblems } from '@stateful-apps/engine/notifications';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { isoTime } from '../lib/clock';
-import { appGauges } from './appGauges';
-import { settingWarnings } from '../setup/settingWarnings';
-import { AppStore } from '../state/AppStore';
 import { BackupStatuses, KnownStatus } from '../backups/runs/BackupStatuses';
 import { readBackupSettings } from '../backups/settings';
 import { readSnapshotSettings } from '../backups/volumes/settings';
+import { isoTime } from '../lib/clock';
+import { settingWarnings } from '../setup/settingWarnings';
+import { AppStore } from '../status/AppStore';
+import { appGauges } from './appGauges';
 
 const clock = new ManualClock('2027-01-05T10:00:00Z');
 const lastAt = '2027-01-05T09:00:00Z';

@@ -5,7 +5,7 @@ import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { createAppAccess } from '../auth/createAppAccess';
 import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { AdminAlerts } from './AdminAlerts';
 
 jest.setTimeout(60_000);

@@ -8,22 +8,24 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
   appUidOf,
-  dueProblems,
   groupBy,
+  parseAccessRules,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  dueProblems,
   hasEnded,
   Notice,
-  parseAccessRules,
   ProblemKind,
   seriousProblems,
   unownedNotice,
   unownedRecovery,
   WaitingProblem,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/notifications';
 import { Knex } from 'knex';
 import { AppOwners } from '../auth/owners';
-import { Prunable } from '../history/retention';
 import { Clock, isoTime } from '../lib/clock';
-import { AppRecord, AppStore } from '../state/AppStore';
+import { Prunable } from '../records/retention';
+import { AppRecord, AppStore } from '../status/AppStore';
 import { adviceAfter, retryDelayMs } from './failures';
 import { readNotificationDelay } from './OwnerNotifier';
 import { SentAlerts } from './SentAlerts';

@@ -3,9 +3,9 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
-import { Prunable } from '../history/retention';
 import { Clock, isoTime } from '../lib/clock';
-import { AppStore } from '../state/AppStore';
+import { Prunable } from '../records/retention';
+import { AppStore } from '../status/AppStore';
 
 /**
  * The last notice sent to an app's owners; `undefined` if no problem is open.

@@ -4,16 +4,13 @@ import {
   AppView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  appUidOf,
-  nextNotice,
-  Notice,
-  recoveryNotice,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
+import { recoveryNotice } from '@stateful-apps/engine/history';
+import { nextNotice, Notice } from '@stateful-apps/engine/notifications';
+import { MAX_ENTRIES, TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock, isoTime } from '../lib/clock';
 import { readDuration } from '../lib/durationSettings';
-import { AppRecord, AppStore } from '../state/AppStore';
-import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
+import { AppRecord, AppStore } from '../status/AppStore';
 import { Delivery, parseDelivery, RECHECK_MS, withDelivery } from './delivery';
 import { adviceAfter, retryDelayMs } from './failures';
 import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';

@@ -4,7 +4,7 @@ import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { startCertificateNotifications } from './certificateNotifications';
 
 const DAY_MS = 86_400_000;

@@ -4,14 +4,11 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  certificateNotice,
-  Notice,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { certificateNotice, Notice } from '@stateful-apps/engine/notifications';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { appColumns } from '../lib/database/queries';
-import { AppRecord, AppStore } from '../state/AppStore';
+import { AppRecord, AppStore } from '../status/AppStore';
 import { Delivery, parseDelivery, RECHECK_MS, withDelivery } from './delivery';
 import { hasRecipients, notifyOwners, Sender } from './notifyOwners';
 import { readNotificationDelay } from './OwnerNotifier';

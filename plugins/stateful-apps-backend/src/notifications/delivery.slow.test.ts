@@ -7,7 +7,7 @@ import { createAppAccess } from '../auth/createAppAccess';
 import { BackupNotifier } from '../backups/runs/BackupNotifier';
 import { BackupStates, setKeyOf } from '../backups/runs/BackupStates';
 import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { startCertificateNotifications } from './certificateNotifications';
 import { DatabaseNoticeStore } from './DatabaseNoticeStore';
 import { startOwnerNotifications } from './OwnerNotifier';

@@ -9,8 +9,8 @@ import {
   VERDICT_TOPIC,
   VerdictEvent,
 } from '@stateful-apps/backstage-plugin-node';
-import { AppStore } from '../state/AppStore';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
+import { AppStore } from '../status/AppStore';
 
 /**
  * Publishes each status change once: only the replica that first stores it in

@@ -11,8 +11,8 @@ import {
 import {
   appLink,
   entityPaths,
-  Notice,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { Notice } from '@stateful-apps/engine/notifications';
 import type { AppOwners, OwnedApp } from '../auth/owners';
 import { Delivery, nextDelivery } from './delivery';
 import { IncidentRecipients } from './IncidentRecipients';

@@ -18,15 +18,17 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
-  consulImage,
   findOperation,
   OperationDefinition,
   parseImage,
-  progressOf,
   resolveImage,
   SERVICE_PREFIX,
-  whyNotForServices,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  consulImage,
+  progressOf,
+  whyNotForServices,
+} from '@stateful-apps/engine/operations';
 import {
   AppAuthorizer,
   AppPermission,
@@ -36,7 +38,7 @@ import {
 import { callerOf, whyNotGranted } from '../auth/callers';
 import { LogsAccess } from '../auth/LogsAccess';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
-import { InputsSource } from '../state/sources';
+import { InputsSource } from '../status/sources';
 import { whyCannotConfirm } from './hosts/whyCannotConfirm';
 import { notesOf, presentRun } from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';

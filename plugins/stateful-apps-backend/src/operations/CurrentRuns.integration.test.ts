@@ -1,5 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';

@@ -3,14 +3,11 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  Activity,
-  selectRuns,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { Activity, selectRuns } from '@stateful-apps/engine/operations';
 import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
-import { RunLookup } from '../state/sources';
+import { RunLookup } from '../status/sources';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairRow } from './journal/rows';
 import { LOCK_TIMEOUT_MS } from './lock/RepairLock';

@@ -20,27 +20,29 @@ import {
 import {
   AppInputs,
   appUidOf,
-  assessWithClock,
-  formatAppName,
-  describeRepair,
   findOperation,
+  formatAppName,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { describeRepair } from '@stateful-apps/engine/history';
+import {
   planRepair,
   selectRuns,
   suggestAfterRun,
   whyNotForServices,
   withOperation,
   withWaysForward,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
+import { assessWithClock } from '@stateful-apps/engine/status';
 import { randomUUID } from 'node:crypto';
 import { callerOf } from '../auth/callers';
 import { RestoreSource } from '../backups/types';
+import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { AppLookup } from '../state/AppLookup';
-import { PlanInputs } from '../state/PlanInputs';
-import { ClusterDirectory, RunLookup } from '../state/sources';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { AppLookup } from '../status/AppLookup';
+import { PlanInputs } from '../status/PlanInputs';
+import { ClusterDirectory, RunLookup } from '../status/sources';
 import {
   BeingRepairedError,
   planIdOf,

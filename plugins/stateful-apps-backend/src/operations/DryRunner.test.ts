@@ -1,13 +1,10 @@
-import {
-  ANNOTATION_FIELD_MANAGERS,
-  planRepair,
-  whyNotAdmitted,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { ANNOTATION_FIELD_MANAGERS } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair, whyNotAdmitted } from '@stateful-apps/engine/operations';
 import {
   loadFixture,
   quorumLostInputs,
   withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/testUtils';
 import { FakeAdmission } from '../__testUtils__/FakeAdmission';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { DryRunner } from './DryRunner';

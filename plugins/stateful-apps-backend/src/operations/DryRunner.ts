@@ -9,22 +9,24 @@ import {
 import {
   AppInputs,
   cleanText,
-  DryRuns,
-  needsQuotas,
-  PlannedWrite,
-  planWrites,
   RawSet,
   RawTemplate,
-  revisionsToRead,
   templateOfRevision,
-  withDryRuns,
-  WriteScope,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  DryRuns,
+  needsQuotas,
+  PlannedWrite,
+  planWrites,
+  revisionsToRead,
+  withDryRuns,
+  WriteScope,
+} from '@stateful-apps/engine/operations';
 import { mapLimited } from '../lib/async';
 import { Clock } from '../lib/clock';
 import { planIdOf } from './admission';

@@ -1,12 +1,7 @@
-import {
-  AppInputs,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  onEmptyDir,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { onEmptyDir, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { NodeLeases } from './NodeLeases';
 

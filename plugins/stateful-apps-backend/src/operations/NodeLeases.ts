@@ -4,9 +4,9 @@ import {
   cleanText,
   connectCommand,
   NodeLeaseFacts,
-  nodesToHear,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { nodesToHear } from '@stateful-apps/engine/operations';
 import { z } from 'zod';
 import { Clock } from '../lib/clock';
 

@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { openDatabase } from '../lib/database/openDatabase';

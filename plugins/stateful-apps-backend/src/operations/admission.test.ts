@@ -1,12 +1,7 @@
 import { RaftMark } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  LOST_IDS,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { LOST_IDS, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { planIdOf } from './admission';
 
 const inputs = quorumLostInputs();

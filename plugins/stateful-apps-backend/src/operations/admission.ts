@@ -10,8 +10,8 @@ import {
 import {
   appPagePath,
   formatAppName,
-  whyNoConsent,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { whyNoConsent } from '@stateful-apps/engine/operations';
 import { createHash } from 'node:crypto';
 
 /**

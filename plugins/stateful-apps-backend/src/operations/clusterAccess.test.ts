@@ -1,5 +1,5 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { rulesOf } from '../gateway/__testUtils__/rulesOf';
 import {
   assertClusterAccess,

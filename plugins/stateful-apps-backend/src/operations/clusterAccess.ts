@@ -2,15 +2,9 @@ import { ConflictError } from '@backstage/errors';
 import { AppRef, RepairPlan } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  canGoWithoutToken,
   cleanText,
-  consulRightsOf,
-  defersTokenCheck,
   formatAppName,
   grantFix,
-  rbacOf,
-  usesAcls,
-  VOLUME_ACCESS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
@@ -20,6 +14,14 @@ import {
   RepairResource,
   WEAK_TOKEN,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  canGoWithoutToken,
+  consulRightsOf,
+  defersTokenCheck,
+  rbacOf,
+  usesAcls,
+  VOLUME_ACCESS,
+} from '@stateful-apps/engine/operations';
 import { currentServers } from './actions/servers';
 import { checkRebuildPath } from './actions/verifyCopy';
 

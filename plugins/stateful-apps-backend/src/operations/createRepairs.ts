@@ -1,8 +1,8 @@
-import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
+import { nextMove } from '@stateful-apps/engine/operations';
 import { Knex } from 'knex';
-import { Prunable } from '../history/retention';
 import { RepairSettings } from '../lib/repairSettings';
-import { Recreations } from '../state/Recreations';
+import { Prunable } from '../records/retention';
+import { Recreations } from '../status/Recreations';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { withChangeFacts } from './change/withChangeFacts';
 import { DryRunner } from './DryRunner';

@@ -3,11 +3,8 @@ import {
   planRepair,
   whyNoConsent,
   whyNotAdmitted,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/operations';
+import { loadFixture, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { FakeAdmission } from '../__testUtils__/FakeAdmission';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { readRepairSettings } from '../lib/repairSettings';

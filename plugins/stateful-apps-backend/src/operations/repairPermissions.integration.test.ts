@@ -18,11 +18,11 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import {
   createStatefulAppsConditionalDecision,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { randomUUID } from 'crypto';
 import request from 'supertest';
 import { approvedRun } from '../__testUtils__/approvedRun';
@@ -31,7 +31,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
+import { DatabaseTimelineStore } from '../history/timeline/DatabaseTimelineStore';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 
 const REPAIRS = '/apps/{cluster}/{namespace}/{name}/repairs';

@@ -2,10 +2,7 @@ import {
   RepairApproval,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  onEmptyDir,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { onEmptyDir, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import request from 'supertest';

@@ -5,7 +5,7 @@ import { FeatureContext } from '../core/FeatureContext';
 import { CreatedApps } from '../create/CreatedApps';
 import { RunningOperations } from '../create/RunningOperations';
 import { RepairSettings } from '../lib/repairSettings';
-import { AppStore } from '../state/AppStore';
+import { AppStore } from '../status/AppStore';
 import { AuditedRepairService } from './AuditedRepairService';
 import { AuthorizedRepairService } from './AuthorizedRepairService';
 import { createRepairs } from './createRepairs';

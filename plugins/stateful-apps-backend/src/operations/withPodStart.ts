@@ -1,13 +1,12 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  completedSet,
   findOperation,
-  isPaced,
-  revisionToStart,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { PlanInputs } from '../state/PlanInputs';
+import { isPaced, revisionToStart } from '@stateful-apps/engine/operations';
+import { completedSet } from '@stateful-apps/engine/status';
+import { PlanInputs } from '../status/PlanInputs';
 
 /** A step that only waits reruns no precheck, and is polled every second. */
 function isWaiting({ plan, steps }: RepairRun): boolean {

@@ -5,7 +5,7 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { SetupGateway } from '../gateway/SetupGatewayClient';
 import { probeTargets } from '../probe/probeTargets';
-import { PlanInputs } from '../state/PlanInputs';
+import { PlanInputs } from '../status/PlanInputs';
 
 const TIMEOUT_MS = 15_000;
 

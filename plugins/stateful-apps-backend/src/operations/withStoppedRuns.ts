@@ -2,9 +2,9 @@ import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
   findOperation,
-  selectRuns,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { PlanInputs } from '../state/PlanInputs';
+import { selectRuns } from '@stateful-apps/engine/operations';
+import { PlanInputs } from '../status/PlanInputs';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairJournal } from './journal/RepairJournal';
 

@@ -2,9 +2,9 @@ import {
   AppInputs,
   asSentence,
   cleanText,
-  judgePodStart,
   projectObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { judgePodStart } from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
 import { UnconfirmedError } from '../lib/errors';
 import { PodObject } from './podObject';

@@ -1,4 +1,4 @@
-import { TemporaryPod } from '@stateful-apps/backstage-plugin-common/internal';
+import { TemporaryPod } from '@stateful-apps/engine/operations';
 
 interface ContainerState {
   running?: object;

@@ -1,10 +1,8 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import {
-  AppInputs,
-  assessApp,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { FakeLogs } from '../__testUtils__/FakeLogs';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { CauseReader } from './CauseReader';

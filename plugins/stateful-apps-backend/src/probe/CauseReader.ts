@@ -7,12 +7,14 @@ import {
 import {
   AppInputs,
   CauseSighting,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
   causesInLog,
   causesInProbes,
   SuspectLog,
   suspectLogs,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
 
 /** Most failures pass within this time, and then no log is read. */

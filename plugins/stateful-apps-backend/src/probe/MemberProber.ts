@@ -5,8 +5,8 @@ import {
 import {
   ApiServerSpeed,
   PodFacts,
-  THRESHOLDS,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { THRESHOLDS } from '@stateful-apps/engine/status';
 import { AppProber, ProberTools } from './AppProber';
 import { ProbeLimiter } from './ProbeLimiter';
 import { Probe, ProbeTarget } from './probeTargets';

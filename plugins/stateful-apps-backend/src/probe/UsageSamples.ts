@@ -1,8 +1,8 @@
 import {
   ClaimFacts,
-  USAGE_LAG_MS,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { USAGE_LAG_MS } from '@stateful-apps/engine/status';
 
 /** One measurement of a volume. */
 export type UsageSample = Omit<VolumeUsageFacts, 'podUid' | 'volume'>;

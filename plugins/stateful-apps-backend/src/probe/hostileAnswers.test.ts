@@ -1,11 +1,11 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { assessApp } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import {
   GatewayError,
   MemberOperation,
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { probeMember } from './probeMember';
 

@@ -1,8 +1,6 @@
-import {
-  ConsulProbe,
-  parseConsulAnswer,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { ConsulProbe } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, MemberOutcome } from '@stateful-apps/backstage-plugin-node';
+import { parseConsulAnswer } from '@stateful-apps/engine/probe';
 import { ProbeTarget } from './probeTargets';
 import { requestOperations } from './requestOperations';
 

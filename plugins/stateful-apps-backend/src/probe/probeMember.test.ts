@@ -7,7 +7,7 @@ import {
   MemberOperation,
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { probeMember } from './probeMember';

@@ -1,15 +1,17 @@
 import { ConsulOperation } from '@stateful-apps/backstage-plugin-common';
 import {
-  CONSUL_ENDPOINTS,
   ConsulProbe,
   MemberProbe,
-  parseConsulAnswer,
-  parseWebPage,
   ProbeError,
   ProbeErrorKind,
   WebProbe,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import {
+  CONSUL_ENDPOINTS,
+  parseConsulAnswer,
+  parseWebPage,
+} from '@stateful-apps/engine/probe';
 import { createHash } from 'crypto';
 import { Clock, isoTime } from '../lib/clock';
 import { impliedFacts } from './impliedFacts';

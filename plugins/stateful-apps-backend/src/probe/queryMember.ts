@@ -3,10 +3,10 @@ import {
   MemberParser,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  parseMemberAnswers,
   ProbeError,
   ProviderProbe,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { parseMemberAnswers } from '@stateful-apps/engine/probe';
 import { withDeadline } from '../lib/async';
 import { systemClock } from '../lib/clock';
 import { ProbeTarget } from './probeTargets';

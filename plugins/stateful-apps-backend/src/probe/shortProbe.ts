@@ -1,11 +1,13 @@
 import { ConsulOperation } from '@stateful-apps/backstage-plugin-common';
 import {
   AutopilotServerFacts,
-  ConsulAnswerFacts,
   ConsulProbe,
-  parseConsulAnswer,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, MemberOutcome } from '@stateful-apps/backstage-plugin-node';
+import {
+  ConsulAnswerFacts,
+  parseConsulAnswer,
+} from '@stateful-apps/engine/probe';
 import { isDeepStrictEqual } from 'node:util';
 import { withDeadline } from '../lib/async';
 import { Clock, isoTime } from '../lib/clock';

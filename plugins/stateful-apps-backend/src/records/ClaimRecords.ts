@@ -3,13 +3,13 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
-  AppInputs,
   ClaimRecord,
   findReplacedClaims,
   isRecordExpired,
   nextClaimRecord,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { CommitGroup } from '../lib/database/CommitGroup';

@@ -5,10 +5,7 @@ import {
   ConsulProbe,
   PodFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  memberInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, memberInputs } from '@stateful-apps/engine/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';

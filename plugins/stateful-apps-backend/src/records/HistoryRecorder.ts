@@ -4,10 +4,12 @@ import {
   AppInputs,
   IdentityChange,
   MemberRecord,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
   nextHistory,
   nextMemberRecord,
   nextRaftRecord,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/status';
 import { OutageLog } from '../lib/database/OutageLog';
 import { AppHistory, HistoryStore, MAX_CHANGES } from './HistoryStore';
 

@@ -6,8 +6,8 @@ import {
 import {
   AppInputs,
   Lineage,
-  nextLineage,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { nextLineage } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { CommitGroup } from '../lib/database/CommitGroup';
 import { OutageLog } from '../lib/database/OutageLog';

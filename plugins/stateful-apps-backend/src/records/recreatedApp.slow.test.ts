@@ -1,6 +1,6 @@
 import { parseNginxInput } from '@stateful-apps/backstage-plugin-common';
 import { RepairDriver } from '../__testUtils__/RepairDriver';
-import { FleetController } from '../state/FleetController';
+import { FleetController } from '../status/FleetController';
 
 jest.setTimeout(240_000);
 

@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
 import { mockServices } from '@backstage/backend-test-utils';
+import { createHash } from 'node:crypto';
 import { openDatabase } from '../lib/database/openDatabase';
-import { BackupCipher } from '../repair/backup/BackupCipher';
+import { BackupCipher } from '../operations/backup/BackupCipher';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import { Recording } from './__testUtils__/Recording';
 import { ReleasedDriver } from './__testUtils__/ReleasedDriver';

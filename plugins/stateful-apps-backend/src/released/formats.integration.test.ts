@@ -1,15 +1,12 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../__testUtils__/ManualClock';
+import { KnownApps } from '../deletedApps/KnownApps';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
-import { ClaimRecords } from '../history/ClaimRecords';
-import { DatabaseHistoryStore } from '../history/DatabaseHistoryStore';
-import { KnownApps } from '../leftovers/KnownApps';
 import { openDatabase } from '../lib/database/openDatabase';
 import { IncidentRecipients } from '../notifications/IncidentRecipients';
+import { ClaimRecords } from '../records/ClaimRecords';
+import { DatabaseHistoryStore } from '../records/DatabaseHistoryStore';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import {
   loadSnapshot,

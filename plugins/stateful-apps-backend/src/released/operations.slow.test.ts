@@ -1,5 +1,5 @@
 import { expectDescribed } from '../__testUtils__/openApi';
-import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
+import { DatabaseRepairJournal } from '../operations/journal/DatabaseRepairJournal';
 import { startOnRecordedOperations } from './__testUtils__/operations';
 
 jest.setTimeout(180_000);

@@ -4,18 +4,20 @@ import {
   SetupView,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  assessSetup,
   findConfigProblems,
-  SetupClusterFacts,
-  SetupFacts,
   StartupFault,
   summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
+import {
+  assessSetup,
+  SetupClusterFacts,
+  SetupFacts,
+} from '@stateful-apps/engine/setup';
 import { Knex } from 'knex';
 import { AppOwners } from '../auth/owners';
-import { BackupStorage } from '../backups/repository/createBackupStorage';
 import { storeError } from '../backups/repository/BackupFiles';
+import { BackupStorage } from '../backups/repository/createBackupStorage';
 import { BackupSettings } from '../backups/settings';
 import { SnapshotSettings } from '../backups/volumes/settings';
 import { readSnapshotSettings } from '../backups/volumes/settings';
@@ -24,7 +26,7 @@ import { mapLimited } from '../lib/async';
 import { isoTime } from '../lib/clock';
 import { isInMemory, isSqlite } from '../lib/database/openDatabase';
 import { RepairSettings } from '../lib/repairSettings';
-import { RecoveryChecks } from '../repair/recovery/RecoveryChecks';
+import { RecoveryChecks } from '../operations/recovery/RecoveryChecks';
 import { readNamespaces } from '../watch/DefaultFleetWatcher';
 import { readWatchScope } from '../watch/watchScope';
 import { checkCluster, ClusterCheckOptions } from './checkCluster';

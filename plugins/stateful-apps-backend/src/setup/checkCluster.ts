@@ -1,22 +1,22 @@
-import {
-  planSetupAccess,
-  SetupClusterFacts,
-  SetupCredential,
-  SetupCredentialFacts,
-  SetupFailure,
-  SetupPodRequest,
-  SetupScope,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { SetupCredential } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayCluster,
   MemberOutcome,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  planSetupAccess,
+  SetupClusterFacts,
+  SetupCredentialFacts,
+  SetupFailure,
+  SetupPodRequest,
+  SetupScope,
+} from '@stateful-apps/engine/setup';
 import { mapLimited } from '../lib/async';
 import { Clock } from '../lib/clock';
 import { ProbeTarget, probeTargets } from '../probe/probeTargets';
-import { AppRecord, AppStore } from '../state/AppStore';
-import { ClusterDirectory, InputsSource } from '../state/sources';
+import { AppRecord, AppStore } from '../status/AppStore';
+import { ClusterDirectory, InputsSource } from '../status/sources';
 import { checkConsulApps, ConsulCheckOptions } from './checkConsulApps';
 import { TimeBudget } from './limits';
 

@@ -1,19 +1,19 @@
+import { matchesNamespace } from '@stateful-apps/backstage-plugin-common/internal';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { usesAcls } from '@stateful-apps/engine/operations';
 import {
-  chartAccessFix,
-  matchesNamespace,
   SetupAppFacts,
   SetupScope,
   SetupTrial,
-  usesAcls,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/setup';
+import { chartAccessFix } from '@stateful-apps/engine/status';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { SetupGateway } from '../gateway/SetupGatewayClient';
 import { mapLimited } from '../lib/async';
+import { currentServers } from '../operations/actions/servers';
 import { ProbeTarget, probeTargets } from '../probe/probeTargets';
-import { currentServers } from '../repair/actions/servers';
-import { AppRecord } from '../state/AppStore';
-import { InputsSource } from '../state/sources';
+import { AppRecord } from '../status/AppStore';
+import { InputsSource } from '../status/sources';
 import { TimeBudget } from './limits';
 
 /** Each app costs Consul a snapshot, so a run tests only so many per cluster. */

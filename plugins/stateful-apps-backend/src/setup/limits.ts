@@ -1,6 +1,6 @@
 import { toError } from '@backstage/errors';
-import { SetupFailure } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { SetupFailure } from '@stateful-apps/engine/setup';
 import { Clock } from '../lib/clock';
 
 const STEP_MS = 10_000;

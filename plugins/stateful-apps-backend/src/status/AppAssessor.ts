@@ -1,25 +1,29 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  assessWithClock,
-  completedSet,
   ObjectMetadata,
-  overviewOf,
-  toolEvidenceLeftMs,
   PodFacts,
   StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { withGracePeriod } from '@stateful-apps/engine/backups';
+import {
   emptiedByRestore,
   verifiedRebuild,
-  withGracePeriod,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { ClaimRecords } from '../history/ClaimRecords';
-import { HistoryRecorder } from '../history/HistoryRecorder';
-import { Lineages } from '../history/Lineages';
+} from '@stateful-apps/engine/operations';
+import { overviewOf } from '@stateful-apps/engine/recommendations';
+import {
+  assessWithClock,
+  completedSet,
+  toolEvidenceLeftMs,
+} from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
+import { ClaimRecords } from '../records/ClaimRecords';
+import { HistoryRecorder } from '../records/HistoryRecorder';
+import { Lineages } from '../records/Lineages';
 import { ClusterWatcher } from '../watch/types';
 import { AppStore } from './AppStore';
 import { AssessmentScheduler } from './AssessmentScheduler';

@@ -7,12 +7,12 @@ import {
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { HistoryRecorder } from '../history/HistoryRecorder';
+import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { MemberProber } from '../probe/MemberProber';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { TimelineRecorder } from '../timeline/TimelineRecorder';
+import { HistoryRecorder } from '../records/HistoryRecorder';
 import { applyEvent } from '../watch/store/applyEvent';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { ClusterWatcher, StoreEvent } from '../watch/types';

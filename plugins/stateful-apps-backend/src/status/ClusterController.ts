@@ -11,11 +11,11 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
-import { HistoryRecorder } from '../history/HistoryRecorder';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { UsageReader } from '../probe/UsageReader';
+import { HistoryRecorder } from '../records/HistoryRecorder';
 import { ClusterWatcher } from '../watch/types';
 import { AppAssessor, AssessmentSources } from './AppAssessor';
 import { AssessmentScheduler } from './AssessmentScheduler';

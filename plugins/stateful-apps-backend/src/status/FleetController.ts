@@ -7,17 +7,15 @@ import {
 import {
   AppInputs,
   formatAppName,
-  knownAsOf,
   StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { HistoryRecorder } from '../history/HistoryRecorder';
-import { HistoryStore } from '../history/HistoryStore';
+import { knownAsOf } from '@stateful-apps/engine/status';
 import { withDeadline } from '../lib/async';
 import { isoTime, systemClock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
-import { CauseReader } from '../probe/CauseReader';
 import { ApiServerLatency } from '../probe/ApiServerLatency';
+import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { PacedGateway } from '../probe/PacedGateway';
 import { probeMember } from '../probe/probeMember';
@@ -26,6 +24,8 @@ import { Probe, ProbeTarget } from '../probe/probeTargets';
 import { shortProbe } from '../probe/shortProbe';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
+import { HistoryRecorder } from '../records/HistoryRecorder';
+import { HistoryStore } from '../records/HistoryStore';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { ClusterController, ControllerOptions } from './ClusterController';
 import { clusterStatus } from './clusterStatus';

@@ -1,10 +1,9 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  Activity,
   AppInputs,
-  blockedServices,
   LABEL_RESCUE,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { Activity, blockedServices } from '@stateful-apps/engine/operations';
 import { Clock, sleep } from '../lib/clock';
 import { temporaryPodNames } from '../watch/store/temporaryPodNames';
 import { ClusterWatcher } from '../watch/types';

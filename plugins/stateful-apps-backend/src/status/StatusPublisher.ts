@@ -4,11 +4,9 @@ import {
   AppView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  Assessment,
-  StatefulSetFacts,
-  withOperation,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
+import { withOperation } from '@stateful-apps/engine/operations';
+import { Assessment } from '@stateful-apps/engine/status';
 import { withDeadline } from '../lib/async';
 import { Clock } from '../lib/clock';
 import { AppStore } from './AppStore';

@@ -2,9 +2,9 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   FactsByResource,
-  planRepair,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { gatherInputs } from './gatherInputs';
 

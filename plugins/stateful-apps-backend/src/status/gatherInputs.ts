@@ -5,11 +5,9 @@ import {
   canMount,
   ClaimFacts,
   EventFacts,
-  knownAsOf,
   matchesLabels,
   MemberProbe,
   NodeFacts,
-  nominatedNode,
   parseAsideClaim,
   PersistentVolumeFacts,
   PodFacts,
@@ -18,6 +16,7 @@ import {
   StatefulSetFacts,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { knownAsOf, nominatedNode } from '@stateful-apps/engine/status';
 import { Clock, isoTime } from '../lib/clock';
 import { Probe, probeTargets } from '../probe/probeTargets';
 import { ClusterStore, WatchedFreshness } from '../watch/types';

@@ -1,13 +1,15 @@
 import {
   AppInputs,
-  findSiblings,
-  GROUP_LABELS,
   matchesLabels,
-  maySelect,
   PodFacts,
-  selects,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  findSiblings,
+  GROUP_LABELS,
+  maySelect,
+  selects,
+} from '@stateful-apps/engine/status';
 import { ClusterStore } from '../watch/types';
 
 /** A selector that covers more StatefulSets says nothing about how they relate. */

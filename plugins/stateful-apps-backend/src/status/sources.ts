@@ -5,10 +5,10 @@ import {
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  Activity,
   AppInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { Activity } from '@stateful-apps/engine/operations';
 import { ClusterStore } from '../watch/types';
 
 /** Gives assessments the state of an app's backups without waiting for the database. */

@@ -1,4 +1,4 @@
-import { THRESHOLDS } from '@stateful-apps/backstage-plugin-common/internal';
+import { THRESHOLDS } from '@stateful-apps/engine/status';
 import { PracticeDriver } from '../__testUtils__/PracticeDriver';
 import { PracticeGateway } from '../__testUtils__/PracticeGateway';
 

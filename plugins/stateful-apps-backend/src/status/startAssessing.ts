@@ -1,7 +1,7 @@
 import { parseDefaultMetadata } from '@stateful-apps/backstage-plugin-common/internal';
 import { PluginContext } from '../context/createContext';
-import { ClaimRecords } from '../history/ClaimRecords';
 import { ViewerTracker } from '../probe/ViewerTracker';
+import { ClaimRecords } from '../records/ClaimRecords';
 import { AppLookup } from './AppLookup';
 import { AppStore } from './AppStore';
 import { FleetController } from './FleetController';

@@ -1,9 +1,9 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
-  setNameOfClaim,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { setNameOfClaim } from '@stateful-apps/engine/status';
 import { ClusterStore } from '../watch/types';
 
 /** PVCs and VolumeSnapshots whose names point to a StatefulSet that does not exist. */

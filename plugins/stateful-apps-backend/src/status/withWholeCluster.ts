@@ -1,10 +1,9 @@
 import {
   AppInputs,
-  canMove,
-  isReady,
   resolveNodeAffinity,
   SiblingFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { canMove, isReady } from '@stateful-apps/engine/status';
 import { ClusterStore } from '../watch/types';
 
 /** Adds what forecasts and plans read, and an assessment does not: all nodes and Services, the volumes of former PVCs, and which pods of siblings can move. */

@@ -5,13 +5,13 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   PodFacts,
-  PodQuery,
   RESOURCE_NAMES,
   RESOURCES,
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { PodQuery } from '@stateful-apps/engine/apps';
 import { Clock, sleep } from '../lib/clock';
 import { ApiServerHealthCheck } from './ApiServerHealthCheck';
 import {

@@ -1,7 +1,5 @@
-import {
-  needsNormalEvents,
-  StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
+import { needsNormalEvents } from '@stateful-apps/engine/status';
 import { Reflector } from './Reflector';
 import { ALL_NAMESPACES } from './resourceFreshness';
 import {

@@ -1,8 +1,6 @@
-import {
-  PodFacts,
-  PodQuery,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { PodFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { PodQuery } from '@stateful-apps/engine/apps';
 import { withDeadline } from '../lib/async';
 import { Clock } from '../lib/clock';
 import { readPage } from './PageReader';

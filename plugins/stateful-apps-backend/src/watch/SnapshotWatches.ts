@@ -2,10 +2,10 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   grantFix,
   namedClaims,
-  NO_SNAPSHOT_CRDS,
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/status';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { ResourceWatcher, ResourceWatcherOptions } from './ResourceWatcher';
 import { ClusterStore, ReflectorState } from './types';

@@ -13,7 +13,6 @@ import {
   NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
-  PodQuery,
   ServiceFacts,
   SnapshotInputs,
   StatefulSetFacts,
@@ -26,6 +25,7 @@ import {
   GatewayError,
   GatewaySelectors,
 } from '@stateful-apps/backstage-plugin-node';
+import { PodQuery } from '@stateful-apps/engine/apps';
 import { Clock } from '../lib/clock';
 import { Labels } from './store/LabelIndex';
 import { UnreadableObject } from './UnreadableObjects';

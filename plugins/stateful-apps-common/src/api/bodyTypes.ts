@@ -1,5 +1,5 @@
-import { SentAppView } from '../assess/views/sentView';
 import { AppStreamMessage } from '../model';
+import { SentAppView } from '../views/sentView';
 
 /** A message of an app's stream as it is sent, with the shortened view. */
 export type SentAppStreamMessage =

@@ -48,3 +48,14 @@ function describeType({
 export function counted(count: number, names: string[]): string {
   return names.length > 0 ? `${count} (${listSome(names, count)})` : `${count}`;
 }
+
+/** Components log in once, and do not notice that their token is gone. */
+export const AUTH_METHOD_ADVICE =
+  'After the restore, restart everything that logged in through an auth method since the backup, such as client agents, catalog sync, the connect injector, gateways and pods with sidecars. The restored auth methods trust the installation that the backup is from.';
+
+/** A server keeps its former trust domain for up to ten minutes. */
+export const CA_ADVICE =
+  'The backup has another service mesh CA. Servers and auto-encrypt clients may need a restart after the restore. Restart them one at a time if they report "different trust domain" or a rejected certificate.';
+
+export const VAULT_DELETED =
+  "The backup lacks Vault's data, so that data is deleted.";

@@ -1,15 +1,12 @@
 import { InputError } from '@backstage/errors';
+import { ANNOTATION_DEFAULTS } from '../annotations';
 import { parseQuantity } from '../kubernetes/parseQuantity';
 import { asRecord } from '../lib/json';
-import { AppOptions, ResourceOptions } from '../model/appOptions';
-import { CreateAppRequest } from '../model/create';
+import { AppOptions, CreateAppRequest, ResourceOptions } from '../model';
 import { fill } from './addedMetadata';
-import { setOf } from './existing/fitToApp';
-import { ANNOTATION_DEFAULTS } from './existing/keepMarks';
-import { SetObject } from './existing/readOptions';
 import { AppDefaults, defaultsSchema } from './input/defaultsSchema';
 import { parseWith } from './input/parse';
-import { AppManifests } from './manifests';
+import { AppManifests, SetObject, setOf } from './manifests';
 import { resolvePodOptions } from './podOptions';
 
 /** Small enough for most LimitRanges. A pod without requests is evicted first, and a quota rejects it. */

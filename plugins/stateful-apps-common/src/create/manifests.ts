@@ -8,7 +8,9 @@ import type {
 import type { ObjectMeta } from 'kubernetes-types/meta/v1';
 import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1';
 import type { Role, RoleBinding } from 'kubernetes-types/rbac/v1';
-import { AppOptions } from '../model';
+import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../annotations';
+import { asRecord } from '../lib/json';
+import { AppOptions, ObjectRef } from '../model';
 
 /** An object with a known API version, kind, name and namespace. @public */
 export type NamedObject<T extends { apiVersion?: string; kind?: string }> =
@@ -89,4 +91,41 @@ export function imagesOf(
       ? [{ path: ['html', 'image'], image: html.image }]
       : []),
   ];
+}
+
+/** @internal */
+export function setOf({ objects }: AppManifests): SetObject {
+  return objects.find((it): it is SetObject => it.kind === 'StatefulSet')!;
+}
+
+/** @internal */
+export function replicasOf(options: AppOptions): number {
+  return options.kind === 'consul' ? options.servers : options.replicas;
+}
+
+export type SetObject = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
+
+/**
+ * The prefix of `backstage.io/managed-by-origin-location` for components read
+ * from a StatefulSet. The app's `cluster/namespace/name` follows.
+ */
+export const ORIGIN_PREFIX = 'stateful-apps:';
+
+/** Names an object for a message: `Service course/web`. */
+export function nameObject({ kind, namespace, name }: ObjectRef): string {
+  return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
+}
+
+/**
+ * Whether this plugin created the object for this app. Other objects with the
+ * same name are never changed.
+ *
+ * @param object - from the API server.
+ */
+export function isOurs(object: unknown, app: string): boolean {
+  const metadata = asRecord(asRecord(object)?.metadata);
+  const labels = asRecord(metadata?.labels) ?? {};
+  return (
+    labels[LABEL_MANAGED_BY] === MANAGED_BY && labels[LABEL_INSTANCE] === app
+  );
 }

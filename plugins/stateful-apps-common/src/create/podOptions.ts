@@ -1,4 +1,4 @@
-import { PodOptions } from '../model/appOptions';
+import { PodOptions } from '../model';
 import { fill } from './addedMetadata';
 import { AppManifests, KubernetesObject } from './manifests';
 

@@ -1,12 +1,16 @@
+import {
+  fitManifests,
+  fitRequest,
+  keepOmittedOfApp,
+} from '@stateful-apps/engine/create';
 import released from './__fixtures__/releasedPodTemplates.json';
 import { buildApp } from './buildApp';
-import { fitManifests, fitRequest, setOf } from './existing/fitToApp';
-import { keepOmittedOfApp } from './existing/keepOmitted';
 import {
   parseConsulInput,
   parseCreateAppRequest,
   parseNginxInput,
 } from './input/parse';
+import { setOf } from './manifests';
 
 function requestOf(kind, input) {
   const parse = kind === 'nginx' ? parseNginxInput : parseConsulInput;

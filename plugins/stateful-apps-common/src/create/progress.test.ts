@@ -1,5 +1,5 @@
-import { FixtureName, loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
+import { assessApp } from '@stateful-apps/engine/status';
+import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
 import { AppView } from '../model';
 import { formatMembers } from './consul/formatMembers';
 import { describeProgress } from './progress';

@@ -1,5 +1,5 @@
+import { createCases } from '@stateful-apps/engine/testUtils';
 import { parseAllDocuments } from 'yaml';
-import { createCases } from './__testUtils__';
 import { buildApp } from './buildApp';
 import { parseConsulInput } from './input/parse';
 import { renderYaml } from './render';

@@ -1,8 +1,7 @@
 import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../annotations';
 import { annotateCommand } from '../kubernetes/annotateCommand';
 import { shellCommand } from '../lib/shell';
-import { AppRef, StatefulSetFacts } from '../model';
-import { AdviceSource } from '../model/advice';
+import { AdviceSource, AppRef, StatefulSetFacts } from '../model';
 
 const ENTITY_REF = /^(?:([^:/]+):)?(?:([^:/]+)\/)?([^:/]+)$/;
 

@@ -1,11 +1,7 @@
 import { KUBERNETES_ID_ANNOTATION, LABEL_MANAGED_BY } from '../annotations';
-import {
-  namesApp,
-  requestsInjection,
-  whyReserved,
-} from '../kubernetes/metadataKeys';
 import { asRecord } from '../lib/json';
 import { KEY_PATTERN, VALUE_PATTERN } from '../lib/labels';
+import { namesApp, requestsInjection, whyReserved } from '../lib/metadataKeys';
 import { ObjectMetadata } from '../model';
 import { quoteValue } from './text';
 

@@ -1,11 +1,11 @@
+import {
+  explainMissingApps,
+  selectAppsForEntity,
+} from '@stateful-apps/engine/apps';
 import fc from 'fast-check';
 import { parseConsulInput } from '../create/input/parse';
 import { pointsBackAt } from '../entities/entityLink';
 import { findAnnotationErrors } from '../entities/readAnnotations';
-import {
-  explainMissingApps,
-  selectAppsForEntity,
-} from '../entities/selectAppsForEntity';
 import { matchesNamespace, parseNamespaceList } from './namespaces';
 import { didYouMean, normalizeQuantity } from './text';
 

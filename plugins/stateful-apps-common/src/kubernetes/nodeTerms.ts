@@ -1,7 +1,5 @@
 import { asList, asName, asRecord } from '../lib/json';
-import { PersistentVolumeFacts } from '../model/facts';
-import { NodeFacts } from '../model/nodeFacts';
-import { NodeRequirement } from '../model/scheduling';
+import { NodeFacts, NodeRequirement, PersistentVolumeFacts } from '../model';
 
 /** Projects a node selector term, or a label selector. Empty values are kept: AKS gives a disk without a zone the zone `""`. */
 export function projectTerm(term: unknown): NodeRequirement[] {

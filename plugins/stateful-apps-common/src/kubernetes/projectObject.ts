@@ -1,5 +1,4 @@
-import { FactsByResource, ResourceName } from '../model';
-import { ImageDefaults } from '../model/workload';
+import { FactsByResource, ImageDefaults, ResourceName } from '../model';
 import { MemberDetector } from './detect/providers';
 import {
   projectDisruptionBudget,

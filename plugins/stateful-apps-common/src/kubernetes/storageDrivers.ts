@@ -1,5 +1,5 @@
 import { asName, asRecord } from '../lib/json';
-import { PersistentVolumeFacts } from '../model';
+import { PersistentVolumeFacts, StorageClassFacts } from '../model';
 
 const AZURE_LOCAL = 'localdisk.csi.acstor.io';
 const LONGHORN = 'driver.longhorn.io';
@@ -82,4 +82,15 @@ export function projectSingleCopy(
     253,
   );
   return node ? { pinnedToNodes: [node] } : { singleCopy: 'holds-pod' };
+}
+
+/** If several StorageClasses are the default, Kubernetes uses the newest. */
+export function defaultStorageClass(
+  classes: StorageClassFacts[],
+): StorageClassFacts | undefined {
+  return classes
+    .filter(({ isDefault }) => isDefault)
+    .sort((a, b) =>
+      (b.creationTimestamp ?? '').localeCompare(a.creationTimestamp ?? ''),
+    )[0];
 }

@@ -87,3 +87,24 @@ export type LogStreamMessage =
       reason: string;
     }
   | StreamError;
+
+/**
+ * Inserts entries into a list that is sorted by time. A new entry follows
+ * existing ones with the same timestamp.
+ */
+export function insertLogEntries<T extends { time: string }>(
+  list: readonly T[],
+  added: readonly T[],
+): T[] {
+  const first = added.reduce(
+    (earliest, { time }) => (time < earliest ? time : earliest),
+    '~',
+  );
+  let end = list.length;
+  while (end > 0 && list[end - 1].time > first) end -= 1;
+  // Most entries arrive in order, so only the tail needs sorting.
+  const later = [...list.slice(end), ...added].sort(
+    (a, b) => Number(a.time > b.time) - Number(a.time < b.time),
+  );
+  return [...list.slice(0, end), ...later];
+}

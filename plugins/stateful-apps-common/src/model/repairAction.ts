@@ -295,3 +295,15 @@ export type RepairAction =
  */
 export type RepairCondition =
   'leader' | 'voters' | 'ready' | 'expanded' | 'rebound';
+
+/** The Consul ACL permissions that a repair can require. @public */
+export const CONSUL_RIGHTS = [
+  'operator:write',
+  'key:read',
+  'key:write',
+  'node:read',
+  'node:write',
+] as const;
+
+/** @public */
+export type ConsulRight = (typeof CONSUL_RIGHTS)[number];

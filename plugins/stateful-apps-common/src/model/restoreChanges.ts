@@ -63,3 +63,9 @@ export interface RestoreChanges {
   /** Set if the caller may neither restore nor download the backup, and so gets only counts. */
   areNamesHidden?: true;
 }
+
+/** Selects keys by prefix, by name or by both. An empty object selects all keys. @public */
+export interface KeySelection {
+  prefix?: string;
+  keys?: string[];
+}

@@ -42,3 +42,22 @@ export interface SetupView {
   /** Worst first. */
   clusters: ClusterSetupView[];
 }
+
+/** One Consul token, and what Consul says about it. @internal */
+export interface SetupConsulToken {
+  setting: 'token' | 'repairToken' | 'snapshotToken';
+  /** The ACL permissions that it lacks. */
+  missing?: string[];
+  /** Consul's answer, if it does not accept the token. */
+  refusal?: string;
+  expiresAt?: string;
+}
+
+/** The Consul tokens that the gateway has for one server. @internal */
+export interface SetupConsulTokens {
+  tokens: SetupConsulToken[];
+  /** Why the app's Secret cannot be read. */
+  problem?: string;
+  /** Whether the token from the app's Secret goes to a server without TLS. */
+  isUnverified?: boolean;
+}

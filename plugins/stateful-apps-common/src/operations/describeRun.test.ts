@@ -1,8 +1,11 @@
-import { RepairRun } from '../../model';
-import { approvedRun, onEmptyDir, quorumLostInputs } from '../__testUtils__';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
-import { caveatsOfRun } from './describeResult';
+import { nextMove, planRepair } from '@stateful-apps/engine/operations';
+import {
+  approvedRun,
+  onEmptyDir,
+  quorumLostInputs,
+} from '@stateful-apps/engine/testUtils';
+import { RepairRun } from '../model';
+import { caveatsOfRun } from './caveats';
 import { describeRun } from './describeRun';
 
 const raft = {

@@ -1,5 +1,5 @@
-import { describeChanges } from '../../backups/describeChanges';
-import { cleanText, escapeMarkdown } from '../../lib/text';
+import { describeChanges } from '../backups/describeChanges';
+import { cleanText, escapeMarkdown } from '../lib/text';
 import {
   AppRef,
   findOperation,
@@ -7,11 +7,10 @@ import {
   RepairRequest,
   RepairRun,
   RepairState,
-} from '../../model';
-import { lossOfRun } from '../operations/quorum/dataLoss';
-import { describeGivenUp } from '../operations/quorum/givenUpHosts';
-import { describeSelection } from '../operations/restore/restoreSteps';
-import { startedChanges } from '../steps/progress';
+} from '../model';
+import { describeGivenUp, lossOfRun } from './lossOfRun';
+import { describeSelection } from './pastLoss';
+import { startedChanges } from './progress';
 
 /** Names a request as a lower-case verb phrase, such as "scale to 5 replicas". */
 export function nameRepair(

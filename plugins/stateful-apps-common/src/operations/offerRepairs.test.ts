@@ -1,5 +1,5 @@
-import { FixtureName, loadFixture } from '../../__fixtures__';
-import { assessApp } from '../../assess/assessApp';
+import { assessApp } from '@stateful-apps/engine/status';
+import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
 import { offerRepairs } from './offerRepairs';
 
 function offeredFor(name: FixtureName): string[] {

@@ -1,4 +1,4 @@
-import { AppView, IdentityView, RepairRequest } from '../../model';
+import { AppView, IdentityView, RepairRequest } from '../model';
 
 /**
  * Without a leader, Consul commits no change, and any deleted server may be the

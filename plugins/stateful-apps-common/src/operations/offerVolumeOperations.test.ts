@@ -1,6 +1,6 @@
-import { FixtureName, loadFixture } from '../../__fixtures__';
-import { assessApp } from '../../assess/assessApp';
-import { underSource } from '../../lib/__testUtils__/underSource';
+import { assessApp } from '@stateful-apps/engine/status';
+import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
+import { underSource } from '../../../stateful-apps-engine/src/__testUtils__/underSource';
 import { offerVolumeOperations } from './offerVolumeOperations';
 
 it.each<[FixtureName, string[]]>([

@@ -1,7 +1,14 @@
-import { setNameOf, snapshotOrdinals } from '../../assess/volumes/snapshots';
-import { sizeText } from '../../assess/volumes/wording';
-import { groupBy } from '../../lib/groupBy';
-import { AppView, RepairRequest, VolumeView } from '../../model';
+import { groupBy } from '../lib/groupBy';
+import {
+  AppView,
+  ClaimView,
+  IdentityView,
+  parseAsideClaim,
+  RepairRequest,
+  SnapshotView,
+  VolumeView,
+} from '../model';
+import { sizeText } from '../views/volumeText';
 
 const FIRST_SIZE = '1Gi';
 
@@ -113,4 +120,35 @@ export function offerVolumeOperations(view: AppView): RepairRequest[] {
       .filter(({ deletionAt }) => !deletionAt)
       .map(({ name }) => ({ repair: 'delete-claim' as const, claim: name })),
   ];
+}
+
+/** The ordinal in the name of a replica's PVC. */
+export function ordinalOfClaim(name: string): number {
+  return Number(name.slice(name.lastIndexOf('-') + 1));
+}
+
+/** The name by which a request restores a snapshot together with its set. @internal */
+export function setNameOf({
+  set,
+  scheduledSet,
+  name,
+}: Pick<SnapshotView, 'set' | 'scheduledSet' | 'name'>): string {
+  return set ?? scheduledSet ?? name;
+}
+
+/** The ordinals that snapshots apply to. An app that is scaled to zero still has its PVCs. */
+export function snapshotOrdinals(
+  identities: ReadonlyArray<Pick<IdentityView, 'role' | 'ordinal'>>,
+  leftovers: readonly ClaimView[],
+): number[] {
+  const ordinals = identities.some(it => it.role === 'replica')
+    ? identities.flatMap(it => (it.role === 'replica' ? it.ordinal : []))
+    : [
+        // The PVC of a pod that is still stopping is no leftover yet.
+        ...identities.map(it => it.ordinal),
+        ...leftovers.flatMap(({ name }) =>
+          parseAsideClaim(name) ? [] : ordinalOfClaim(name),
+        ),
+      ];
+  return [...new Set(ordinals)];
 }

@@ -1,5 +1,11 @@
-import { AppRef, AppView, RepairApproval, RestoreRequest } from '../../model';
-import { DATA_LOST, REPAIRABLE_REASONS } from '../../model/reasonTraits';
+import {
+  AppRef,
+  AppView,
+  DATA_LOST,
+  REPAIRABLE_REASONS,
+  RepairApproval,
+  RestoreRequest,
+} from '../model';
 
 /** The key of the task secret that holds a `FormConsent` as JSON. A template cannot write secrets. */
 export const CONSENT_SECRET = 'statefulAppsConsent';
@@ -63,3 +69,6 @@ export function awaitedForService({
     ? 'a leader'
     : undefined;
 }
+
+/** Begins the line of a task's log that its page also shows. */
+export const TASK_WARNING = 'Action required. The task keeps waiting';

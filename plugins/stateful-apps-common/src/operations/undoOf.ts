@@ -1,5 +1,5 @@
-import { RepairRun, RestoreRequest } from '../../model';
-import { changedNoKey } from '../operations/restore/restoreLoss';
+import { RepairRun, RestoreRequest } from '../model';
+import { changedNoKey } from './pastLoss';
 
 /**
  * The request that undoes a finished restore, if the restore has a safety

@@ -1,4 +1,4 @@
-import { VolumeView } from '../../model';
+import { VolumeView } from '../model';
 
 /** A data directory without a volume, in the container's file system. */
 export function containerDirectory(path: string): VolumeView {

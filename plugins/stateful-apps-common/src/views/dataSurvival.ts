@@ -1,5 +1,5 @@
-import { listNames } from '../../lib/format';
-import { IdentityView, Survival, VolumeView } from '../../model';
+import { listNames } from '../lib/format';
+import { IdentityView, Survival, VolumeView } from '../model';
 
 /** Least durable first. Unknown ranks low. */
 const WORST_FIRST: Survival[] = [

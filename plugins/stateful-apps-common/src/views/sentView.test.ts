@@ -1,6 +1,6 @@
-import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
-import { AppView } from '../../model';
-import { assessApp } from '../assessApp';
+import { assessApp } from '@stateful-apps/engine/status';
+import { FIXTURE_NAMES, loadFixture } from '@stateful-apps/engine/testUtils';
+import { AppView } from '../model';
 import { sentView, wholeView } from './sentView';
 
 function received(view: AppView): AppView {

@@ -8,8 +8,8 @@ import {
   ReplacementView,
   SetView,
   VolumeView,
-} from '../../model';
-import { containerDirectory } from '../volumes/containerDirectory';
+} from '../model';
+import { containerDirectory } from './containerDirectory';
 
 /**
  * A volume in the API. For a plain container directory, the omitted fields are

@@ -1,5 +1,5 @@
-import { loadFixture } from '../../__fixtures__';
-import { assessApp } from '../assessApp';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { summarizeApp } from './summarizeApp';
 
 describe('summarizeApp', () => {

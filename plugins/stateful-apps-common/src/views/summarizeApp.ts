@@ -3,9 +3,8 @@ import {
   AppView,
   encodeIdentityStates,
   stringifyAppRef,
-} from '../../model';
-import { dataSurvival } from '../volumes/dataSurvival';
-import { fullestPercent } from '../volumes/usage';
+} from '../model';
+import { dataSurvival } from './dataSurvival';
 
 /** Whether the status message adds anything to the row's other fields. */
 function needsSentence({ verdict, set, quorum, identities }: AppView): boolean {
@@ -67,4 +66,16 @@ export function detailsOf({
     images,
     recommendations: adviceReasons,
   };
+}
+
+/** The `usedPercent` of the app's fullest PVC. `undefined` if none is measured. */
+export function fullestPercent({ identities }: AppView): number | undefined {
+  let fullest: number | undefined;
+  for (const { volumes } of identities) {
+    for (const { usedPercent } of volumes) {
+      if (usedPercent !== undefined)
+        fullest = Math.max(fullest ?? 0, usedPercent);
+    }
+  }
+  return fullest;
 }

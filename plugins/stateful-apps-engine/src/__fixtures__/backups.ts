@@ -1,4 +1,4 @@
-import { BackupView, RepairPlanView } from '../model';
+import { BackupView, RepairPlanView } from '../common';
 
 /** A verified backup of `practice/course/consul`. */
 export function backupView(more: Partial<BackupView> = {}): BackupView {

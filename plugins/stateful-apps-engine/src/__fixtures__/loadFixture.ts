@@ -1,4 +1,4 @@
-import { AppInputs } from '../model';
+import { AppInputs } from '../common';
 import { FixtureName } from './FixtureName';
 import { manyIdentities } from './manyIdentities';
 import { readInputs } from './readInputs';

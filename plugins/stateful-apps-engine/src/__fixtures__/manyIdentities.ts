@@ -1,4 +1,4 @@
-import { AppInputs, PodFacts } from '../model';
+import { AppInputs, PodFacts } from '../common';
 import { readInputs } from './readInputs';
 
 function replaceOrdinal<T>(value: T, ordinal: number): T {

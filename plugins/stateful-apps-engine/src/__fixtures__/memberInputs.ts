@@ -3,7 +3,7 @@ import {
   DetectedProvider,
   MemberReport,
   ProviderProbe,
-} from '../model';
+} from '../common';
 import { readInputs } from './readInputs';
 
 /** A member's report, where it differs from a healthy one. `down` has no pod, and `silent` times out. */

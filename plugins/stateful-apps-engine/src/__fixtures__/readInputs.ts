@@ -1,4 +1,4 @@
-import { AppInputs, MemberProbe } from '../model';
+import { AppInputs, MemberProbe } from '../common';
 import { RECORDED } from './RECORDED';
 
 /** A new copy of a recorded fixture. */

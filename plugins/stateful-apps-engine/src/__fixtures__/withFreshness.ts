@@ -1,4 +1,4 @@
-import { AppInputs, ResourceFreshness } from '../model';
+import { AppInputs, ResourceFreshness } from '../common';
 
 /** The inputs with the freshness of some resources replaced. */
 export function withFreshness(

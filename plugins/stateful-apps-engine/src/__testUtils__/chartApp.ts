@@ -1,5 +1,4 @@
-import { projectObject } from '../kubernetes/projectObject';
-import { AppInputs, RESOURCE_NAMES } from '../model';
+import { AppInputs, projectObject, RESOURCE_NAMES } from '../common';
 
 const NOW = '2026-11-22T10:00:00Z';
 const EARLIER = '2026-11-20T10:00:00Z';

@@ -1,6 +1,5 @@
-import { assessApp } from '../assess/assessApp';
-import { projectObject } from '../kubernetes/projectObject';
-import { resolveNodeAffinity } from '../kubernetes/resolveNodeAffinity';
+import { projectObject, resolveNodeAffinity } from '../common';
+import { assessApp } from '../status/assessApp';
 import { chartApp } from './chartApp';
 
 /** An app whose pods all run on the first node that the driver's volume allows. */

@@ -1,5 +1,5 @@
-import { assessWithClock } from '../assess/assessApp';
-import { projectPatroni } from '../kubernetes/project/patroni';
+import { projectPatroni } from '../common';
+import { assessWithClock } from '../status/assessApp';
 import { chartApp } from './chartApp';
 import RECORDED from './patroniAnnotations.json';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AppInputs, MemberProbe } from '../model';
+import { AppInputs, MemberProbe } from '../common';
 
 /** Recorded on a real cluster with Consul 1.14.11; see the README of the fixtures. */
 export function readRecording(name: string): AppInputs {

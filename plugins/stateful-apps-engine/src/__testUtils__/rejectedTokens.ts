@@ -1,8 +1,8 @@
 import { loadFixture } from '../__fixtures__';
-import { nextRaftRecord } from '../assess/consul/history/nextRaftRecord';
-import { nextHistory } from '../assess/history/history';
-import { aclError } from '../members/consul/aclError';
-import { AppInputs, ConsulProbe } from '../model';
+import { AppInputs, ConsulProbe } from '../common';
+import { aclError } from '../probe/consul/aclError';
+import { nextRaftRecord } from '../status/consul/history/nextRaftRecord';
+import { nextHistory } from '../status/history/history';
 
 const REJECTIONS = (
   ['consul-agent-self', 'consul-raft-configuration'] as const

@@ -1,4 +1,4 @@
-import { AppInputs } from '../model';
+import { AppInputs } from '../common';
 
 const NEW_REVISION = 'new';
 

@@ -1,5 +1,4 @@
-import { LABEL_INSTANCE } from '../../annotations';
-import { AppInputs, StatefulSetFacts } from '../../model';
+import { AppInputs, LABEL_INSTANCE, StatefulSetFacts } from '../common';
 
 /** What each source leaves on a StatefulSet, beside the instance label. */
 const SOURCES = {

@@ -1,5 +1,4 @@
-import { projectObject } from '../kubernetes/projectObject';
-import { AppInputs } from '../model';
+import { AppInputs, projectObject } from '../common';
 
 export const NO_ROOM = '0/3 nodes are available: 3 Insufficient memory.';
 

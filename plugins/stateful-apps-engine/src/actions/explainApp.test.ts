@@ -1,8 +1,8 @@
-import { FixtureName, loadFixture } from './__fixtures__';
-import { advise } from './advise/advise';
-import { assessApp } from './assess/assessApp';
+import { FixtureName, loadFixture } from '../__fixtures__';
+import { nextTimeline } from '../history/nextTimeline';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
 import { explainApp } from './explainApp';
-import { nextTimeline } from './timeline/nextTimeline';
 
 function explain(name: FixtureName): string[] {
   const inputs = loadFixture(name);

@@ -1,11 +1,11 @@
-import { describePodsOnly } from './assess/checked';
 import {
   AdviceView,
   AppView,
   formatAppName,
   HealthState,
   TimelineEntry,
-} from './model';
+} from '../common';
+import { describePodsOnly } from '../status/checked';
 
 /** The inputs of {@link explainApp}. */
 export interface ExplainedApp {

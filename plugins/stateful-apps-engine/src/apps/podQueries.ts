@@ -1,5 +1,4 @@
-import { LabelRequirement } from '../model';
-import { EntityLike, readAnnotations } from './readAnnotations';
+import { EntityLike, LabelRequirement, readAnnotations } from '../common';
 
 /** A request for pods. Without `namespace`, it covers the whole cluster. @internal */
 export interface PodQuery {

@@ -1,4 +1,4 @@
-import { ClusterStatusView } from '../model';
+import { ClusterStatusView } from '../common';
 import { explainMissingApps } from './selectAppsForEntity';
 
 const OURS = 'stateful-apps.io/statefulset';

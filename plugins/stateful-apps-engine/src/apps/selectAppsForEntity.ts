@@ -1,18 +1,18 @@
 import {
   ANNOTATION_STATEFULSET,
-  KUBERNETES_CLUSTER_ANNOTATION,
-} from '../annotations';
-import { didYouMean } from '../input/text';
-import { asText } from '../lib/json';
-import { matchesLabels } from '../lib/labels';
-import { AppRef, ClusterStatusView, StatefulSetFacts } from '../model';
-import { StatefulSetReference } from './parseStatefulSetAnnotation';
-import {
+  AppRef,
+  asText,
+  ClusterStatusView,
+  didYouMean,
   EntityLike,
   EntitySelection,
   findAnnotationErrors,
+  KUBERNETES_CLUSTER_ANNOTATION,
+  matchesLabels,
   readAnnotations,
-} from './readAnnotations';
+  StatefulSetFacts,
+  StatefulSetReference,
+} from '../common';
 
 function matchesReference(
   reference: StatefulSetReference,

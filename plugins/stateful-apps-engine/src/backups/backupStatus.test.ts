@@ -1,8 +1,5 @@
-import {
-  backupStatusOf,
-  nextBackupAttempt,
-  parseBackupSchedule,
-} from './schedule';
+import { parseBackupSchedule } from '../common';
+import { backupStatusOf, nextBackupAttempt } from './backupStatus';
 
 const MINUTE = 60_000;
 

@@ -1,5 +1,5 @@
-import { RecordChanges, RestoreChanges } from '../model';
-import { changes, KeySelection } from './diff';
+import { KeySelection, RecordChanges, RestoreChanges } from '../common';
+import { changes } from './diff';
 import { restoreWarnings } from './restoreWarnings';
 import { SnapshotState } from './SnapshotState';
 

@@ -1,10 +1,4 @@
-import { BackupDiff, KeyChange, SnapshotCounts } from '../model';
-
-/** Selects keys by prefix, by name or by both. An empty object selects all keys. @public */
-export interface KeySelection {
-  prefix?: string;
-  keys?: string[];
-}
+import { BackupDiff, KeyChange, SnapshotCounts } from '../common';
 
 /** One record of a snapshot, without its contents. */
 export interface RecordDigest {

@@ -1,5 +1,5 @@
 import { loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
+import { assessApp } from '../status/assessApp';
 import { withGracePeriod } from './gracePeriod';
 
 const OLD = '2020-01-01T00:00:00Z';

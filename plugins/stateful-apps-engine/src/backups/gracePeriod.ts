@@ -1,5 +1,4 @@
-import { dataVolumesOf } from '../assess/volumes/dataSurvival';
-import { AppInputs, AppView, BackupStatus } from '../model';
+import { AppInputs, AppView, BackupStatus, dataVolumesOf } from '../common';
 
 const GRACE_MS = 3_600_000;
 

@@ -1,4 +1,4 @@
-import { BackupManifest } from '../model';
+import { BackupManifest } from '../common';
 
 /** A deletion can span several backups, so each is compared with all backups of this period. */
 const LOOKBACK_MS = 24 * 3_600_000;

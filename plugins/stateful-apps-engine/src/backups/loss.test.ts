@@ -1,5 +1,5 @@
-import { consulInputs } from '../assess/__testUtils__/consulInputs';
-import { nextRaftRecord } from '../assess/consul/history/nextRaftRecord';
+import { consulInputs } from '../status/__testUtils__/consulInputs';
+import { nextRaftRecord } from '../status/consul/history/nextRaftRecord';
 import { lacksLostData, recoveryOffer, survivingServers } from './loss';
 import { lossBeforeBackup } from './lossBeforeBackup';
 import { isForeignBackup } from './ownership';

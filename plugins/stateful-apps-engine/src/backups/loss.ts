@@ -1,10 +1,6 @@
-import { totalLossOf } from '../assess/consul/history/losses';
-import { raftAnswersOf } from '../assess/consul/history/raftAnswers';
-import { isLossAccepted } from '../assess/acceptedLoss';
-import { isAhead } from '../assess/consul/history/raftMarks';
-import { appUidOf } from '../lib/appUid';
 import {
   AppInputs,
+  appUidOf,
   AppVerdict,
   BackupManifest,
   BackupsView,
@@ -12,7 +8,11 @@ import {
   hasTrait,
   RaftMark,
   RaftRecord,
-} from '../model';
+} from '../common';
+import { isLossAccepted } from '../status/acceptedLoss';
+import { totalLossOf } from '../status/consul/history/losses';
+import { raftAnswersOf } from '../status/consul/history/raftAnswers';
+import { isAhead } from '../status/consul/history/raftMarks';
 
 export function sharesServer(
   backup: Pick<BackupManifest, 'consul'>,

@@ -1,7 +1,6 @@
-import { isLossAccepted } from '../assess/acceptedLoss';
-import { totalLossOf } from '../assess/consul/history/losses';
-import { appUidOf } from '../lib/appUid';
-import { AppInputs, BackupManifest } from '../model';
+import { AppInputs, appUidOf, BackupManifest } from '../common';
+import { isLossAccepted } from '../status/acceptedLoss';
+import { totalLossOf } from '../status/consul/history/losses';
 import { sharesServer } from './loss';
 
 interface BackupFacts {

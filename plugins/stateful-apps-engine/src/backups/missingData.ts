@@ -1,7 +1,11 @@
-import { isLossAccepted } from '../assess/acceptedLoss';
-import { appUidOf } from '../lib/appUid';
-import { wholeSeconds } from '../lib/format';
-import { AppInputs, BackupManifest, BackupStatus } from '../model';
+import {
+  AppInputs,
+  appUidOf,
+  BackupManifest,
+  BackupStatus,
+  wholeSeconds,
+} from '../common';
+import { isLossAccepted } from '../status/acceptedLoss';
 import {
   findKeyDrops,
   isCounted,

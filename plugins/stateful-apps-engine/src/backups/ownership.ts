@@ -1,4 +1,4 @@
-import { AppRef, BackupManifest, stringifyAppRef } from '../model';
+import { AppRef, BackupManifest, stringifyAppRef } from '../common';
 
 /**
  * Whether a backup belongs to another app, or to an earlier StatefulSet with

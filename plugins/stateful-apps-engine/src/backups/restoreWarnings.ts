@@ -1,6 +1,13 @@
-import { cleanText } from '../lib/text';
-import { RecordChanges, RestoreWarning } from '../model';
-import { changes, KeySelection } from './diff';
+import {
+  AUTH_METHOD_ADVICE,
+  CA_ADVICE,
+  cleanText,
+  KeySelection,
+  RecordChanges,
+  RestoreWarning,
+  VAULT_DELETED,
+} from '../common';
+import { changes } from './diff';
 import { SnapshotState } from './SnapshotState';
 
 interface Comparison {
@@ -21,17 +28,6 @@ const ACCESS_TYPES = new Map([
   ['authMethods', 'auth method'],
   ['bindingRules', 'binding rule'],
 ]);
-
-/** Components log in once, and do not notice that their token is gone. */
-export const AUTH_METHOD_ADVICE =
-  'After the restore, restart everything that logged in through an auth method since the backup, such as client agents, catalog sync, the connect injector, gateways and pods with sidecars. The restored auth methods trust the installation that the backup is from.';
-
-/** A server keeps its former trust domain for up to ten minutes. */
-export const CA_ADVICE =
-  'The backup has another service mesh CA. Servers and auto-encrypt clients may need a restart after the restore. Restart them one at a time if they report "different trust domain" or a rejected certificate.';
-
-export const VAULT_DELETED =
-  "The backup lacks Vault's data, so that data is deleted.";
 
 /** The consequences of a restore that need attention, the most dangerous first. */
 export function restoreWarnings(comparison: Comparison): RestoreWarning[] {

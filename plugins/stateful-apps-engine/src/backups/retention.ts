@@ -1,6 +1,4 @@
-import { groupBy } from '../lib/groupBy';
-import { BackupManifest } from '../model';
-import { SERVICE_PREFIX } from '../model/callers';
+import { BackupManifest, groupBy, SERVICE_PREFIX } from '../common';
 import { findKeyDrops, KeyDrop, keysOf } from './keyDrops';
 
 const HOUR_MS = 3_600_000;

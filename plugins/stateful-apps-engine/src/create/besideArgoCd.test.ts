@@ -1,13 +1,15 @@
-import { NOT_PRUNED } from '../kubernetes/argoCd';
+import {
+  buildApp,
+  buildSecret,
+  NOT_PRUNED,
+  parseConsulInput,
+  secretCommand,
+} from '../common';
 import {
   existingObjects,
   preflightFacts,
 } from './__testUtils__/preflightFacts';
-import { buildApp } from './buildApp';
-import { buildSecret } from './buildObjects';
-import { parseConsulInput } from './input/parse';
 import { namesFindings } from './preflight/names';
-import { secretCommand } from './secretCommand';
 
 const input = {
   cluster: 'one',

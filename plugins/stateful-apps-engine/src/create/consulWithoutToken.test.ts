@@ -1,7 +1,6 @@
 import { loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
-import { AppView, ConsulProbe } from '../model';
-import { describeProgress } from './progress';
+import { AppView, ConsulProbe, describeProgress } from '../common';
+import { assessApp } from '../status/assessApp';
 
 /**
  * Servers with ACLs that reveal only the leader and the Raft peers without a

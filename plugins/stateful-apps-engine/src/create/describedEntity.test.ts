@@ -1,6 +1,5 @@
-import { buildApp } from './buildApp';
+import { buildApp, parseNginxInput } from '../common';
 import { describedEntity } from './describedEntity';
-import { parseNginxInput } from './input/parse';
 
 const entity = {
   owner: 'group:default/guests',

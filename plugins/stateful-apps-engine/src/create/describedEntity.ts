@@ -1,12 +1,13 @@
 import {
   ANNOTATION_CATALOG_INFO,
   ANNOTATION_ENTITY,
+  checkEntityRef,
+  EntityDescription,
+  fields,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-} from '../annotations';
-import { EntityDescription, StatefulSetFacts } from '../model';
-import { checkEntityRef } from './input/checkNames';
-import { fields } from './input/fields';
+  StatefulSetFacts,
+} from '../common';
 
 /**
  * The component that a StatefulSet describes, for apps without a

@@ -1,9 +1,7 @@
 import fc from 'fast-check';
 import { parse } from 'yaml';
-import { buildApp } from './buildApp';
-import { buildSecret } from './buildObjects';
+import { buildApp, buildSecret, parseConsulInput } from '../common';
 import { diffObject } from './diff';
-import { parseConsulInput } from './input/parse';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

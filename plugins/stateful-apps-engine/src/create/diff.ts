@@ -1,6 +1,5 @@
 import { diffArrays } from 'diff';
-import { asRecord } from '../lib/json';
-import { toYaml } from './toYaml';
+import { asRecord, toYaml } from '../common';
 
 /** Metadata that the API server maintains. */
 const BOOKKEEPING = new Set([

@@ -1,5 +1,4 @@
-import { asList, asName, asRecord } from '../lib/json';
-import { KubernetesObject } from './manifests';
+import { asList, asName, asRecord, KubernetesObject } from '../common';
 
 function nameOf(template: unknown): string | undefined {
   return asName(asRecord(asRecord(template)?.metadata)?.name, 253);

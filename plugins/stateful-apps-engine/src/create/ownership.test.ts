@@ -1,6 +1,4 @@
-import { buildApp } from './buildApp';
-import { buildSecret } from './buildObjects';
-import { parseConsulInput } from './input/parse';
+import { buildApp, buildSecret, parseConsulInput } from '../common';
 import { keepClaimTemplates } from './keepClaimTemplates';
 import { commonOwnership, readOwnership } from './ownership';
 

@@ -1,12 +1,10 @@
-import { ANNOTATION_ENTITY, ANNOTATION_OWNER } from '../annotations';
-import { asName, asRecord } from '../lib/json';
-import { checkEntityRef } from './input/checkNames';
-
-/**
- * The prefix of `backstage.io/managed-by-origin-location` for components read
- * from a StatefulSet. The app's `cluster/namespace/name` follows.
- */
-export const ORIGIN_PREFIX = 'stateful-apps:';
+import {
+  ANNOTATION_ENTITY,
+  ANNOTATION_OWNER,
+  asName,
+  asRecord,
+  checkEntityRef,
+} from '../common';
 
 /** The owner recorded in the annotations of an object that this plugin created. */
 export interface Ownership {

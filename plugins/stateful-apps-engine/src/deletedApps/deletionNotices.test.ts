@@ -1,5 +1,5 @@
+import { DeletedAppView } from '../common';
 import { deletionNotice, isShortLived } from './deletionNotices';
-import { DeletedAppView } from './model';
 
 const app = (name: string, more?: Partial<DeletedAppView>): DeletedAppView => ({
   ref: { cluster: 'east', namespace: name, name },

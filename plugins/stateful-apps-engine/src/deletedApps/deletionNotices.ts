@@ -1,7 +1,12 @@
-import { listFirst, wholeSeconds } from './lib/format';
-import { AppRef, DeletedAppView, formatAppName } from './model';
-import { Notice } from './notices';
-import { describeUnknown } from './remains';
+import {
+  AppRef,
+  DeletedAppView,
+  describeUnknown,
+  formatAppName,
+  listFirst,
+  wholeSeconds,
+} from '../common';
+import { Notice } from '../notifications/notices';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

@@ -1,4 +1,5 @@
 import { loadFixture } from '../__fixtures__';
+import { annotatedBy } from '../__testUtils__/annotatedBy';
 import {
   annotated,
   budget,
@@ -11,13 +12,12 @@ import {
   refusalOf,
   service,
 } from '../__testUtils__/chartApp';
-import { advise, overviewOf } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { summarizeApp } from '../assess/views/summarizeApp';
+import { summarizeApp } from '../common';
 import { forecast } from '../forecast/forecast';
-import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
-import { whyNotReplacePods } from '../repair/judge/vetAdvice';
-import { planRepair } from '../repair/planRepair';
+import { whyNotReplacePods } from '../operations/judge/vetAdvice';
+import { planRepair } from '../operations/planRepair';
+import { advise, overviewOf } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
 
 const RESTART = { repair: 'restart' };
 const ROLL_OUT = { type: 'roll-out' };

@@ -1,3 +1,4 @@
+import { loadFixture } from '../__fixtures__';
 import { chartApp, refusalOf } from '../__testUtils__/chartApp';
 import { onDriver, unscheduled } from '../__testUtils__/onDriver';
 import {
@@ -5,12 +6,11 @@ import {
   LONGHORN_SINGLE,
   STORAGE_DRIVERS,
 } from '../__testUtils__/storageDrivers';
-import { loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
 import { forecast } from '../forecast/forecast';
 import { decideGate } from '../forecast/gate';
-import { planRepair } from '../repair/planRepair';
-import { suggestForStatus } from '../repair/status/suggestions';
+import { planRepair } from '../operations/planRepair';
+import { suggestForStatus } from '../operations/status/suggestions';
+import { assessApp } from '../status/assessApp';
 
 const driver = name => STORAGE_DRIVERS.find(it => it.name === name);
 const postgres = storage =>

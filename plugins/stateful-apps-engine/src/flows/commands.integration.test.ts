@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { adviceOn } from '../advise/__testUtils__/adviceOn';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
-import { change } from '../advise/__testUtils__/change';
-import { advise } from '../advise/advise';
-import { shellCommand } from '../lib/shell';
-import { releaseVolumeCommand } from '../repair/facts/commands';
+import { shellCommand } from '../common';
+import { releaseVolumeCommand } from '../operations/facts/commands';
+import { adviceOn } from '../recommendations/__testUtils__/adviceOn';
+import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
+import { change } from '../recommendations/__testUtils__/change';
+import { advise } from '../recommendations/advise';
 
 const NAMES = ['a; echo b', '$(echo b)', '`echo b`', "a' 'b", 'a b', '*'];
 

@@ -1,13 +1,13 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
+import { underSource } from '../__testUtils__/underSource';
+import { AppInputs, ConsulProbe, EventFacts } from '../common';
 import { forecast } from '../forecast/forecast';
-import { underSource } from '../lib/__testUtils__/underSource';
-import { AppInputs, ConsulProbe, EventFacts } from '../model';
-import { quorumLostInputs } from '../repair/__testUtils__/quorumLostInputs';
-import { runOf } from '../repair/__testUtils__/runOf';
-import { planRepair } from '../repair/planRepair';
-import { votersCondition } from '../repair/run/conditions';
+import { quorumLostInputs } from '../operations/__testUtils__/quorumLostInputs';
+import { runOf } from '../operations/__testUtils__/runOf';
+import { planRepair } from '../operations/planRepair';
+import { votersCondition } from '../operations/run/conditions';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
 
 // Every input here is constructed: a recording, changed to show what was not recorded.
 

@@ -1,29 +1,29 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { loadFixture } from '../__fixtures__';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
-import { askedInputs } from '../advise/__testUtils__/askedInputs';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import {
-  chartAccessFix,
-  consulAccessStep,
-  emptyClusterFix,
-} from '../assess/consul/chartAccess';
-import { bootstrapTokenStep, rerunJobStep } from '../assess/consul/helmChart';
-import { detectApp } from '../kubernetes/detect/detectApp';
-import { approvedRun } from '../repair/__testUtils__';
+import { detectApp } from '../common';
+import { approvedRun } from '../operations/__testUtils__';
 import {
   hideServer,
   onClaims,
   quorumLostInputs,
   withoutServer,
-} from '../repair/__testUtils__/quorumLostInputs';
-import { nextMove } from '../repair/nextMove';
-import { planRestore } from '../repair/operations/restore/planRestore';
-import { planRepair } from '../repair/planRepair';
-import { partitionInSource } from '../repair/steps/writes/inSource';
+} from '../operations/__testUtils__/quorumLostInputs';
+import { nextMove } from '../operations/nextMove';
+import { planRestore } from '../operations/planners/restore/planRestore';
+import { planRepair } from '../operations/planRepair';
+import { partitionInSource } from '../operations/steps/writes/inSource';
+import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
+import { askedInputs } from '../recommendations/__testUtils__/askedInputs';
+import { advise } from '../recommendations/advise';
 import { planSetupAccess } from '../setup/planAccess';
+import { assessApp } from '../status/assessApp';
+import {
+  chartAccessFix,
+  consulAccessStep,
+  emptyClusterFix,
+} from '../status/consul/chartAccess';
+import { bootstrapTokenStep, rerunJobStep } from '../status/consul/helmChart';
 
 const VALUE = 'global.acls.bootstrapToken';
 const UPGRADE =

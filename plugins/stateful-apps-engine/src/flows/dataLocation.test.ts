@@ -1,17 +1,17 @@
 import { loadFixture } from '../__fixtures__';
 import { readRecording } from '../__testUtils__/readRecording';
-import { keepsRaftData } from '../assess/consul/keepsData';
+import { AppInputs, ConsulProbe } from '../common';
 import { forecast } from '../forecast/forecast';
-import { AppInputs, ConsulProbe } from '../model';
 import {
   onClaims,
   quorumLostInputs,
   withProbe,
-} from '../repair/__testUtils__/quorumLostInputs';
-import { gatherRepairFacts } from '../repair/facts/gatherRepairFacts';
-import { recoverCommands } from '../repair/operations/shared/consulCommands';
-import { saveDataStep } from '../repair/operations/shared/consulSteps';
-import { planRepair } from '../repair/planRepair';
+} from '../operations/__testUtils__/quorumLostInputs';
+import { gatherRepairFacts } from '../operations/facts/gatherRepairFacts';
+import { recoverCommands } from '../operations/planners/shared/consulCommands';
+import { saveDataStep } from '../operations/planners/shared/consulSteps';
+import { planRepair } from '../operations/planRepair';
+import { keepsRaftData } from '../status/consul/keepsData';
 
 // Constructed cases: each is a recording with further volumes or other answers.
 

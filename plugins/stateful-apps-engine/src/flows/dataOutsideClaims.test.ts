@@ -5,10 +5,10 @@ import {
   LABELS,
   refusalOf,
 } from '../__testUtils__/chartApp';
-import { advise } from '../advise/advise';
 import { forecast } from '../forecast/forecast';
-import { whyNotReplacePods } from '../repair/judge/vetAdvice';
-import { planRepair } from '../repair/planRepair';
+import { whyNotReplacePods } from '../operations/judge/vetAdvice';
+import { planRepair } from '../operations/planRepair';
+import { advise } from '../recommendations/advise';
 
 const HOST = 'kubernetes.io/hostname';
 const RESTART_POD = { repair: 'restart-pod', ordinal: 0 };

@@ -6,16 +6,18 @@ import {
   PEERS,
   runningApp,
 } from '../__testUtils__/chartApp';
-import { advise, overviewOf } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { findSiblings } from '../assess/replication/siblings';
-import { summarizeApp } from '../assess/views/summarizeApp';
-import { hasNoRecentBackup } from '../fleet/query';
+import {
+  hasNoRecentBackup,
+  parseImageDefaults,
+  projectObject,
+  summarizeApp,
+} from '../common';
 import { forecast } from '../forecast/forecast';
-import { parseImageDefaults } from '../kubernetes/detect/imageDefaults';
-import { projectObject } from '../kubernetes/projectObject';
-import { withSnapshots } from '../repair/__testUtils__';
-import { planRepair } from '../repair/planRepair';
+import { withSnapshots } from '../operations/__testUtils__';
+import { planRepair } from '../operations/planRepair';
+import { advise, overviewOf } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { findSiblings } from '../status/replication/siblings';
 
 const drain = app =>
   forecast(app, { type: 'drain-node', node: app.pods[0].nodeName });

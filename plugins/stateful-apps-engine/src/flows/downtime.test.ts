@@ -6,15 +6,14 @@ import {
   PEERS,
 } from '../__testUtils__/chartApp';
 import { annotate, patroniApp } from '../__testUtils__/patroniApp';
-import { assessWithClock } from '../assess/assessApp';
-import { nextHistory } from '../assess/history/history';
+import { AppInputs, offerRepairs, RepairRequest } from '../common';
 import { isRecovering } from '../forecast/gate';
-import { AppInputs, RepairRequest } from '../model';
-import { approvedRun } from '../repair/__testUtils__/approvedRun';
-import { offerRepairs } from '../repair/plan/offerRepairs';
-import { planRepair } from '../repair/planRepair';
-import { findObstacle } from '../repair/run/obstacles';
-import { withOperation } from '../repair/status/withOperation';
+import { approvedRun } from '../operations/__testUtils__/approvedRun';
+import { planRepair } from '../operations/planRepair';
+import { findObstacle } from '../operations/run/obstacles';
+import { withOperation } from '../operations/status/withOperation';
+import { assessWithClock } from '../status/assessApp';
+import { nextHistory } from '../status/history/history';
 
 const STATED = { metadata: annotated('replication', 'quorum') };
 const ASSUMED = { env: PEERS };

@@ -8,13 +8,12 @@ import {
   service,
 } from '../__testUtils__/chartApp';
 import { observe, patroniApp } from '../__testUtils__/patroniApp';
-import { advise, overviewOf } from '../advise/advise';
+import { KNOWN_IMAGES, projectObject } from '../common';
 import { forecast } from '../forecast/forecast';
-import { KNOWN_IMAGES } from '../kubernetes/detect/knownImages';
-import { projectObject } from '../kubernetes/projectObject';
-import { withSnapshots } from '../repair/__testUtils__';
-import { whyNoConsent } from '../repair/plan/consent';
-import { planRepair } from '../repair/planRepair';
+import { withSnapshots } from '../operations/__testUtils__';
+import { whyNoConsent } from '../operations/plan/consent';
+import { planRepair } from '../operations/planRepair';
+import { advise, overviewOf } from '../recommendations/advise';
 
 const GALERA = {
   image: 'bitnami/mariadb-galera',

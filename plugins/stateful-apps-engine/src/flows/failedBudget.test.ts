@@ -1,7 +1,7 @@
 import { budget, chartApp, refusalOf } from '../__testUtils__/chartApp';
-import { advise } from '../advise/advise';
 import { forecast } from '../forecast/forecast';
-import { planRepair } from '../repair/planRepair';
+import { planRepair } from '../operations/planRepair';
+import { advise } from '../recommendations/advise';
 
 const message = 'jobs.batch does not implement the scale subresource';
 const EXPLAINED = new RegExp(`${message}.*Narrow its selector`);

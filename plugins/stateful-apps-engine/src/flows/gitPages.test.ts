@@ -1,10 +1,8 @@
 import { readRecording } from '../__testUtils__/readRecording';
-import { advise } from '../advise/advise';
-import { ANNOTATION_SAME_PAGE } from '../annotations';
-import { buildApp } from '../create/buildApp';
-import { parseNginxInput } from '../create/input/parse';
-import { assessApp } from '../assess/assessApp';
-import { matchCause } from '../assess/causes/CAUSES';
+import { ANNOTATION_SAME_PAGE, buildApp, parseNginxInput } from '../common';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { matchCause } from '../status/causes/CAUSES';
 
 describe('pages from Git', () => {
   it('may be the same on every replica', () => {

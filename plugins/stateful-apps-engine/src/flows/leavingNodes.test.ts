@@ -1,13 +1,13 @@
+import { loadFixture } from '../__fixtures__';
 import { chartApp, refusalOf } from '../__testUtils__/chartApp';
 import { onDriver, unscheduled } from '../__testUtils__/onDriver';
 import { STORAGE_DRIVERS } from '../__testUtils__/storageDrivers';
 import { makePending, NO_ROOM, report } from '../__testUtils__/waits';
-import { loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
+import { projectObject } from '../common';
 import { forecast } from '../forecast/forecast';
-import { projectObject } from '../kubernetes/projectObject';
-import { onEmptyDir, quorumLostInputs } from '../repair/__testUtils__';
-import { planRepair } from '../repair/planRepair';
+import { onEmptyDir, quorumLostInputs } from '../operations/__testUtils__';
+import { planRepair } from '../operations/planRepair';
+import { assessApp } from '../status/assessApp';
 
 const taint = key => ({ taints: [{ key, effect: 'NoSchedule' }] });
 const KARPENTER = taint('karpenter.sh/disrupted');

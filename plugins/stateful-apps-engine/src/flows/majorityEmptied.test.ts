@@ -1,11 +1,15 @@
 import { MemberCase, memberInputs } from '../__fixtures__/memberInputs';
-import { findLosses } from '../advise/checks/findLosses';
-import { ANNOTATION_ACCEPTED_LOSS } from '../annotations';
-import { AppInputs, MemberRecord, RepairRequest } from '../model';
-import { planRepair } from '../repair/planRepair';
-import { assessApp } from '../assess/assessApp';
-import { createContext } from '../assess/createContext';
-import { nextMemberRecord } from '../assess/members/nextMemberRecord';
+import {
+  ANNOTATION_ACCEPTED_LOSS,
+  AppInputs,
+  MemberRecord,
+  RepairRequest,
+} from '../common';
+import { planRepair } from '../operations/planRepair';
+import { assessApp } from '../status/assessApp';
+import { createContext } from '../status/createContext';
+import { nextMemberRecord } from '../status/members/nextMemberRecord';
+import { findLosses } from '../status/volumes/findLosses';
 
 type Storage = 'pvc' | 'emptyDir' | 'container';
 

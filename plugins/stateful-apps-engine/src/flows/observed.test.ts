@@ -1,20 +1,26 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { advise } from '../advise/advise';
-import { replacePods } from '../assess/__testUtils__/replacePods';
-import { assessApp } from '../assess/assessApp';
-import { completedSet } from '../assess/createContext';
-import { nextHistory } from '../assess/history/history';
-import { sentView, wholeView } from '../assess/views/sentView';
-import { summarizeApp } from '../assess/views/summarizeApp';
-import { detectApp } from '../kubernetes/detect/detectApp';
-import { projectMounts } from '../kubernetes/project/podVolumes';
-import { projectObject } from '../kubernetes/projectObject';
-import { resolveNodeAffinity } from '../kubernetes/resolveNodeAffinity';
-import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from '../model';
-import { discardDataCommand } from '../repair/facts/commands';
-import { gatherRepairFacts } from '../repair/facts/gatherRepairFacts';
-import { canFormAgainGuard } from '../repair/operations/quorum/guards/canFormAgain';
-import { planRepair } from '../repair/planRepair';
+import {
+  AppInputs,
+  ConsulProbe,
+  detectApp,
+  ProbeErrorKind,
+  projectMounts,
+  projectObject,
+  resolveNodeAffinity,
+  sentView,
+  summarizeApp,
+  WebProbe,
+  wholeView,
+} from '../common';
+import { discardDataCommand } from '../operations/facts/commands';
+import { gatherRepairFacts } from '../operations/facts/gatherRepairFacts';
+import { canFormAgainGuard } from '../operations/planners/quorum/guards/canFormAgain';
+import { planRepair } from '../operations/planRepair';
+import { advise } from '../recommendations/advise';
+import { replacePods } from '../status/__testUtils__/replacePods';
+import { assessApp } from '../status/assessApp';
+import { completedSet } from '../status/createContext';
+import { nextHistory } from '../status/history/history';
 
 // Constructed cases: each is a recording with another template or other answers.
 

@@ -1,9 +1,8 @@
 import { readRecording } from '../__testUtils__/readRecording';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { completedSet } from '../assess/createContext';
-import { summarizeApp } from '../assess/views/summarizeApp';
-import { AppInputs } from '../model';
+import { AppInputs, summarizeApp } from '../common';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { completedSet } from '../status/createContext';
 
 const adviceOn = (inputs: AppInputs) =>
   advise(inputs).items.map(({ reason }) => reason);

@@ -1,8 +1,8 @@
 import { readRecording } from '../__testUtils__/readRecording';
-import { advise } from '../advise/advise';
-import { AppInputs } from '../model';
-import { assessApp } from '../assess/assessApp';
-import { nextLineage } from '../assess/consul/history/nextLineage';
+import { AppInputs } from '../common';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { nextLineage } from '../status/consul/history/nextLineage';
 
 const verdictOf = (inputs: AppInputs) => assessApp(inputs, 1).verdict;
 

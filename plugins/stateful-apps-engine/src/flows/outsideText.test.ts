@@ -1,34 +1,35 @@
 import fc from 'fast-check';
-import { parseBackupSchedule } from '../backups/schedule';
-import { checkGitRef, checkGitRepository } from '../create/input/checkGit';
-import { checkHtml } from '../create/input/checkHtml';
 import {
+  asSentence,
   checkAppName,
   checkEntityRef,
+  checkGitRef,
+  checkGitRepository,
+  checkHtml,
+  checkImageReference,
   checkNamespaceName,
   checkObjectName,
-} from '../create/input/checkNames';
-import {
-  checkImageReference,
   checkQuantity,
   checkTopologyKey,
-} from '../create/input/checkPodSettings';
-import { pointsBackAt } from '../entities/entityLink';
-import { parseStatefulSetAnnotation } from '../entities/parseStatefulSetAnnotation';
-import { readHcl } from '../kubernetes/detect/consul/hcl';
-import { detectApp } from '../kubernetes/detect/detectApp';
-import { shellWords } from '../kubernetes/detect/shellWords';
-import { parseQuantity } from '../kubernetes/parseQuantity';
-import { projectObject } from '../kubernetes/projectObject';
-import { asSentence } from '../lib/json';
-import { parseLabelSelector } from '../lib/labels';
-import { cleanText, escapeMarkdown } from '../lib/text';
-import { parseLogLine } from '../logs';
-import { CONSUL_ENDPOINTS } from '../members/consul/CONSUL_ENDPOINTS';
-import { ConsulOperation } from '../members/consul/ConsulOperation';
-import { parseConsulAnswer } from '../members/consul/parseConsulAnswer';
-import { parseGoDuration, redactJoinAddress } from '../members/consul/values';
-import { readTitle } from '../members/web';
+  cleanText,
+  ConsulOperation,
+  detectApp,
+  escapeMarkdown,
+  parseBackupSchedule,
+  parseGoDuration,
+  parseLabelSelector,
+  parseQuantity,
+  parseStatefulSetAnnotation,
+  pointsBackAt,
+  projectObject,
+  readHcl,
+  redactJoinAddress,
+  shellWords,
+} from '../common';
+import { parseLogLine } from '../logs/logs';
+import { CONSUL_ENDPOINTS } from '../probe/consul/CONSUL_ENDPOINTS';
+import { parseConsulAnswer } from '../probe/consul/parseConsulAnswer';
+import { readTitle } from '../probe/web';
 
 const checks = {
   checkAppName,

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { budget, LABELS, refusalOf } from '../__testUtils__/chartApp';
 import { annotate, observe, patroniApp } from '../__testUtils__/patroniApp';
+import { projectPatroni } from '../common';
 import { forecast } from '../forecast/forecast';
-import { projectPatroni } from '../kubernetes/project/patroni';
-import { approvedRun } from '../repair/__testUtils__/approvedRun';
-import { withSnapshots } from '../repair/__testUtils__/withSnapshots';
-import { nextMove } from '../repair/nextMove';
-import { planRepair } from '../repair/planRepair';
-import { nextTimeline } from '../timeline/nextTimeline';
+import { nextTimeline } from '../history/nextTimeline';
+import { approvedRun } from '../operations/__testUtils__/approvedRun';
+import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
+import { nextMove } from '../operations/nextMove';
+import { planRepair } from '../operations/planRepair';
 
 const RESTART = { repair: 'restart' };
 const RESTORE = { repair: 'restore-volumes', snapshot: 'first' };

@@ -2,14 +2,14 @@ import { loadFixture } from '../__fixtures__';
 import { memberInputs } from '../__fixtures__/memberInputs';
 import { chartApp } from '../__testUtils__/chartApp';
 import { observe, patroniApp } from '../__testUtils__/patroniApp';
-import { assessApp, assessWithClock } from '../assess/assessApp';
-import { summarizeApp } from '../assess/views/summarizeApp';
-import { explainApp } from '../explainApp';
-import { nextNotice } from '../notices';
-import { approvedRun } from '../repair/__testUtils__/approvedRun';
-import { nextMove } from '../repair/nextMove';
-import { planRepair } from '../repair/planRepair';
-import { withOperation } from '../repair/status/withOperation';
+import { explainApp } from '../actions/explainApp';
+import { summarizeApp } from '../common';
+import { nextNotice } from '../notifications/notices';
+import { approvedRun } from '../operations/__testUtils__/approvedRun';
+import { nextMove } from '../operations/nextMove';
+import { planRepair } from '../operations/planRepair';
+import { withOperation } from '../operations/status/withOperation';
+import { assessApp, assessWithClock } from '../status/assessApp';
 
 const SCALE = { repair: 'scale', replicas: 4 };
 const NOT_CHECKED =

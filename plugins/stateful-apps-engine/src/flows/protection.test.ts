@@ -1,15 +1,15 @@
 import { annotated, chartApp } from '../__testUtils__/chartApp';
-import { advise, overviewOf } from '../advise/advise';
-import { withSnapshots } from '../repair/__testUtils__/withSnapshots';
-import { loadFixture } from '../testUtils';
-import { createContext } from '../assess/createContext';
-import { summarizeApp } from '../assess/views/summarizeApp';
-import { assessApp } from '../assess/assessApp';
-import { singleCopies } from '../assess/volumes/copies';
+import { summarizeApp } from '../common';
+import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
+import { advise, overviewOf } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { createContext } from '../status/createContext';
 import {
   NO_SNAPSHOT_CRDS,
   toolEvidenceLeftMs,
-} from '../assess/protection/snapshotEvidence';
+} from '../status/protection/snapshotEvidence';
+import { singleCopies } from '../status/volumes/copies';
+import { loadFixture } from '../testUtils';
 
 const HOUR = 3_600_000;
 const VELERO = { metadata: annotated('snapshots', 'Velero') };

@@ -6,12 +6,6 @@ import {
   PEERS,
   refusalOf,
 } from '../__testUtils__/chartApp';
-import { advise, overviewOf } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { createContext } from '../assess/createContext';
-import { nextHistory } from '../assess/history/history';
-import { nextMemberRecord } from '../assess/members/nextMemberRecord';
-import { forecast } from '../forecast/forecast';
 import {
   AppInputs,
   DetectedProvider,
@@ -21,9 +15,15 @@ import {
   ProviderProbe,
   REPAIR_RISKS,
   RepairRequest,
-} from '../model';
-import { planRepair } from '../repair/planRepair';
-import { pendingMembers } from '../repair/run/members';
+} from '../common';
+import { forecast } from '../forecast/forecast';
+import { planRepair } from '../operations/planRepair';
+import { pendingMembers } from '../operations/run/members';
+import { advise, overviewOf } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { createContext } from '../status/createContext';
+import { nextHistory } from '../status/history/history';
+import { nextMemberRecord } from '../status/members/nextMemberRecord';
 
 type Answer = Partial<MemberReport> | 'silent';
 

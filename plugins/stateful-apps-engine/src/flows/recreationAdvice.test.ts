@@ -1,11 +1,11 @@
 import { loadFixture } from '../__fixtures__';
 import { readRecording } from '../__testUtils__/readRecording';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { orderedStartWarning } from '../assess/checks/identity/orderedStart';
-import { underSource } from '../lib/__testUtils__/underSource';
-import { withSnapshots } from '../repair/__testUtils__/withSnapshots';
-import { planRepair } from '../repair/planRepair';
+import { underSource } from '../__testUtils__/underSource';
+import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
+import { planRepair } from '../operations/planRepair';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { orderedStartWarning } from '../status/checks/identity/orderedStart';
 
 const item = reason => inputs =>
   advise(inputs).items.find(it => it.reason === reason);

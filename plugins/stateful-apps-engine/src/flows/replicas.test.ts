@@ -7,12 +7,12 @@ import {
   refusalOf,
   service,
 } from '../__testUtils__/chartApp';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { findSiblings } from '../assess/replication/siblings';
 import { forecast } from '../forecast/forecast';
-import { withSnapshots } from '../repair/__testUtils__/withSnapshots';
-import { planRepair } from '../repair/planRepair';
+import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
+import { planRepair } from '../operations/planRepair';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
+import { findSiblings } from '../status/replication/siblings';
 
 const RESTART = { repair: 'restart' };
 const ROLLOUT = { type: 'roll-out' };

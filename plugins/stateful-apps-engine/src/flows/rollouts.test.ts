@@ -2,11 +2,11 @@ import { loadFixture } from '../__fixtures__';
 import { memberInputs } from '../__fixtures__/memberInputs';
 import { chartApp, refusalOf } from '../__testUtils__/chartApp';
 import { breakRollout, readyFor } from '../__testUtils__/rollouts';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
-import { describeRolloutEffect } from '../advise/replicaHelpers';
 import { forecast } from '../forecast/forecast';
-import { planRepair } from '../repair/planRepair';
-import { assessApp } from '../assess/assessApp';
+import { planRepair } from '../operations/planRepair';
+import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
+import { describeRolloutEffect } from '../recommendations/replicaHelpers';
+import { assessApp } from '../status/assessApp';
 
 const ROLL_OUT = { type: 'roll-out' };
 const LOSE_FIRST = { type: 'lose-pods', ordinals: [0] };

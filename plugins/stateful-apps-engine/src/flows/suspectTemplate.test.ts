@@ -1,9 +1,9 @@
 import { chartApp } from '../__testUtils__/chartApp';
 import { breakRollout } from '../__testUtils__/rollouts';
 import { makePending, report } from '../__testUtils__/waits';
-import { assessApp } from '../assess/assessApp';
 import { createForecastCase } from '../forecast/ForecastCase';
-import { describeResult } from '../repair/run/describeResult';
+import { describeResult } from '../operations/run/describeResult';
+import { assessApp } from '../status/assessApp';
 
 const TYPO = '0/3 nodes are available: persistentvolumeclaim "typo" not found.';
 

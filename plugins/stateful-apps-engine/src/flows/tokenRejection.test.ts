@@ -9,16 +9,15 @@ import {
   restarted,
   Volume,
 } from '../__testUtils__/rejectedTokens';
-import { assessApp } from '../assess/assessApp';
-import { createContext } from '../assess/createContext';
-import { lastingCopies } from '../assess/volumes/copies';
-import { AppInputs, ProbeError } from '../model';
-import { runOf } from '../repair/__testUtils__/runOf';
-import { nextMove } from '../repair/nextMove';
-import { planRestore } from '../repair/operations/restore/planRestore';
-import { whyNoConsent } from '../repair/plan/consent';
-import { planRepair } from '../repair/planRepair';
-import { describeRun } from '../repair/run/describeRun';
+import { AppInputs, describeRun, ProbeError } from '../common';
+import { runOf } from '../operations/__testUtils__/runOf';
+import { nextMove } from '../operations/nextMove';
+import { whyNoConsent } from '../operations/plan/consent';
+import { planRestore } from '../operations/planners/restore/planRestore';
+import { planRepair } from '../operations/planRepair';
+import { assessApp } from '../status/assessApp';
+import { createContext } from '../status/createContext';
+import { lastingCopies } from '../status/volumes/copies';
 
 const marksOf = (inputs: AppInputs) =>
   assessApp(inputs, 0).identities.map(it => it.data);

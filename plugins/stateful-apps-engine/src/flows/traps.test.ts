@@ -1,12 +1,12 @@
 import { readRecording } from '../__testUtils__/readRecording';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
+import { AdviceReason } from '../common';
 import { forecast } from '../forecast/forecast';
-import { AdviceReason } from '../model';
-import { quorumLostInputs } from '../repair/__testUtils__/quorumLostInputs';
-import { runOf } from '../repair/__testUtils__/runOf';
-import { planRepair } from '../repair/planRepair';
-import { votersCondition } from '../repair/run/conditions';
+import { quorumLostInputs } from '../operations/__testUtils__/quorumLostInputs';
+import { runOf } from '../operations/__testUtils__/runOf';
+import { planRepair } from '../operations/planRepair';
+import { votersCondition } from '../operations/run/conditions';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
 
 function adviceOn(name: string, reason: AdviceReason) {
   return advise(readRecording(name)).items.find(it => it.reason === reason);

@@ -1,11 +1,15 @@
 import { readRecording } from '../__testUtils__/readRecording';
-import { advise } from '../advise/advise';
-import { assessApp } from '../assess/assessApp';
-import { summarizeApp } from '../assess/views/summarizeApp';
-import { compareApps } from '../fleet/query';
-import { AppInputs, AppView, VolumeUsageFacts } from '../model';
-import { nextNotice } from '../notices';
-import { nextTimeline } from '../timeline/nextTimeline';
+import {
+  AppInputs,
+  AppView,
+  compareApps,
+  summarizeApp,
+  VolumeUsageFacts,
+} from '../common';
+import { nextTimeline } from '../history/nextTimeline';
+import { nextNotice } from '../notifications/notices';
+import { advise } from '../recommendations/advise';
+import { assessApp } from '../status/assessApp';
 
 const MIB = 1024 ** 2;
 const DAY = 86_400;

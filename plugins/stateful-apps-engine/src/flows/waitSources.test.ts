@@ -6,9 +6,9 @@ import {
   report,
   unpinned,
 } from '../__testUtils__/waits';
-import { assessApp } from '../assess/assessApp';
-import { projectObject } from '../kubernetes/projectObject';
-import { planRepair } from '../repair/planRepair';
+import { projectObject } from '../common';
+import { planRepair } from '../operations/planRepair';
+import { assessApp } from '../status/assessApp';
 
 function statusOf(inputs) {
   const { state, sentence, next } = assessApp(inputs, 1).verdict;

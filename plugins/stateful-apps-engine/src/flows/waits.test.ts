@@ -9,11 +9,11 @@ import {
   report,
   unpinned,
 } from '../__testUtils__/waits';
-import { assessApp, assessWithClock } from '../assess/assessApp';
 import { forecast } from '../forecast/forecast';
-import { withSnapshots } from '../repair/__testUtils__/withSnapshots';
-import { planRepair } from '../repair/planRepair';
-import { withOperation } from '../repair/status/withOperation';
+import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
+import { planRepair } from '../operations/planRepair';
+import { withOperation } from '../operations/status/withOperation';
+import { assessApp, assessWithClock } from '../status/assessApp';
 
 const NOT_FILLED = 'Aborted desc = volume is not ready for workloads';
 const three = () => chartApp({ replicas: 3 });

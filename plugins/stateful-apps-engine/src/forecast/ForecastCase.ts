@@ -1,13 +1,13 @@
-import { assessWithClock } from '../assess/assessApp';
-import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
-import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
-import { AssessContext, IdentitySlot } from '../assess/context';
-import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
+import { AppInputs, AppView, IdentityView } from '../common';
+import { assessWithClock } from '../status/assessApp';
+import { assessConsul, ConsulFinding } from '../status/consul/assessConsul';
+import { OutsideServer, outsideServers } from '../status/consul/outsideServers';
+import { AssessContext, IdentitySlot } from '../status/context';
+import { assessMembers, MembersFinding } from '../status/members/assessMembers';
 import {
   failsWithNewestTemplate,
   isTemplateProven,
-} from '../assess/rollout/replacement';
-import { AppInputs, AppView, IdentityView } from '../model';
+} from '../status/rollout/replacement';
 
 /** What a forecast starts from: the app as it is now. */
 export interface ForecastCase {

@@ -1,7 +1,6 @@
-import { countVoters, MembersFinding } from '../assess/members/assessMembers';
-import { limitTolerance } from '../assess/members/memberData';
-import { majorityOf } from '../lib/majority';
-import { QuorumView } from '../model';
+import { majorityOf, QuorumView } from '../common';
+import { countVoters, MembersFinding } from '../status/members/assessMembers';
+import { limitTolerance } from '../status/members/memberData';
 
 /**
  * The simulated voters of an app that has a member health provider. Their

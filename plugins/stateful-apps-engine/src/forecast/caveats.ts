@@ -1,10 +1,9 @@
-import { canDelayKarpenter } from '../assess/placement/nodeDrain';
-import { boundVolumes } from '../assess/placement/scheduler';
-import { isOperatorBudget } from '../assess/replication/selectors';
-import { awaitingUpdate } from '../assess/rollout/replacement';
-import { hasUnlocatedData } from '../assess/volumes/dataSurvival';
-import { whyPauseIsIgnored } from '../assess/workload';
-import { ForecastQuestion } from '../model/forecast';
+import { ForecastQuestion, hasUnlocatedData } from '../common';
+import { canDelayKarpenter } from '../status/placement/nodeDrain';
+import { boundVolumes } from '../status/placement/scheduler';
+import { isOperatorBudget } from '../status/replication/selectors';
+import { awaitingUpdate } from '../status/rollout/replacement';
+import { whyPauseIsIgnored } from '../status/workload';
 import {
   describeDoubtfulFiles,
   describeMissingEvidence,

@@ -1,4 +1,3 @@
-import { listFirst } from '../lib/format';
 import {
   AppForecast,
   ClusterCoverage,
@@ -9,9 +8,10 @@ import {
   ForecastOutcome,
   impactOf,
   impactRank,
+  listFirst,
   ResourceName,
   worstImpact,
-} from '../model';
+} from '../common';
 
 const OUTCOMES = Object.keys(FORECAST_OUTCOMES) as ForecastOutcome[];
 

@@ -1,5 +1,5 @@
-import { isDataOpaque } from '../assess/workload';
-import { ForecastOutcome } from '../model';
+import { ForecastOutcome } from '../common';
+import { isDataOpaque } from '../status/workload';
 import { describeFiles, describeReactions } from './describePods';
 import { ForecastCase } from './ForecastCase';
 import { mayStopData } from './memberData';

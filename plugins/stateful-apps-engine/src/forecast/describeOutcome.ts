@@ -1,6 +1,5 @@
-import { LEAVE_SECONDS } from '../assess/consul/leave';
-import { isDataInferred } from '../assess/volumes/volumeViews';
-import { ForecastOutcome, ForecastQuestion } from '../model';
+import { ForecastOutcome, ForecastQuestion, LEAVE_SECONDS } from '../common';
+import { isDataInferred } from '../status/volumes/volumeViews';
 import { hasQuorum, quorumOf } from './consul/raftState';
 import { memberSentences } from './describeMembers';
 import {

@@ -1,30 +1,35 @@
-import { ANNOTATION_REPLICATION } from '../annotations';
-import { areVolumesTheData } from '../assess/volumes/volumeViews';
-import { IdentitySlot } from '../assess/context';
-import { drainOf } from '../assess/placement/nodeDrain';
+import {
+  ANNOTATION_REPLICATION,
+  Forecast,
+  ForecastOutcome,
+  isClearedWithPod,
+  majorityOf,
+  nameVolumes,
+  VolumeView,
+} from '../common';
+import { IdentitySlot } from '../status/context';
+import { drainOf } from '../status/placement/nodeDrain';
 import {
   losesMemory,
   replicationEvidence,
-} from '../assess/replication/description';
-import { assessPatroni } from '../assess/replication/patroni';
-import { describeLostServices, roleOf } from '../assess/replication/roles';
+} from '../status/replication/description';
+import { assessPatroni } from '../status/replication/patroni';
+import { describeLostServices, roleOf } from '../status/replication/roles';
 import {
   hasSoleServer,
   othersKeepServing,
   remainingServers,
-} from '../assess/replication/service';
+} from '../status/replication/service';
 import {
   describeSharedService,
   servingElsewhere,
   sharingSiblings,
   whyNoSharedMajority,
-} from '../assess/replication/siblings';
-import { whyNoSuccessor } from '../assess/replication/succession';
-import { describeApp } from '../assess/volumes/copies';
-import { isClearedWithPod, nameVolumes } from '../assess/volumes/dataSurvival';
-import { apparentQuorum, isOpaque } from '../assess/workload';
-import { majorityOf } from '../lib/majority';
-import { Forecast, ForecastOutcome, VolumeView } from '../model';
+} from '../status/replication/siblings';
+import { whyNoSuccessor } from '../status/replication/succession';
+import { describeApp } from '../status/volumes/copies';
+import { areVolumesTheData } from '../status/volumes/volumeViews';
+import { apparentQuorum, isOpaque } from '../status/workload';
 import { describeHostPaths } from './hostPaths';
 import { stoppedData, stopsUnlistedData } from './memberData';
 import { reportNoReturn, Simulation } from './simulation/Simulation';

@@ -1,5 +1,5 @@
 import { loadFixture } from '../__fixtures__';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
+import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
 import { withTemplate } from './__testUtils__/withTemplate';
 import { drainOrder } from './drainOrder';
 

@@ -1,11 +1,11 @@
-import { hasData } from '../assess/contextQueries';
 import {
   AppInputs,
+  compareHarms,
   DrainOrder,
   DrainStep,
-  compareHarms,
   impactRank,
-} from '../model';
+} from '../common';
+import { hasData } from '../status/contextQueries';
 import { answerForNow, forecast as forecastApp } from './forecast';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { joinNames } from './wording';

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
 import {
   AppInputs,
   Forecast,
@@ -8,7 +7,8 @@ import {
   ForecastOutcome,
   ForecastQuestion,
   StatefulSetFacts,
-} from '../model';
+} from '../common';
+import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
 import { withTemplate } from './__testUtils__/withTemplate';
 import { forecast } from './forecast';
 

@@ -1,15 +1,15 @@
-import { isLive, unknownReason } from '../assess/contextQueries';
-import { coveringBudgets } from '../assess/replication/selectors';
-import { isPolicyDenial } from '../kubernetes/admission';
-import { asSentence } from '../lib/json';
-import { matchesLabels } from '../lib/labels';
 import {
   AppInputs,
+  asSentence,
   compareHarms,
   Forecast,
   ForecastQuestion,
+  isPolicyDenial,
+  matchesLabels,
   worstImpact,
-} from '../model';
+} from '../common';
+import { isLive, unknownReason } from '../status/contextQueries';
+import { coveringBudgets } from '../status/replication/selectors';
 import {
   describeCaveats,
   describeNextTemplate,
@@ -35,9 +35,9 @@ import { simulateRollout } from './questions/rollOut';
 import { simulateScale } from './questions/scale';
 import { simulateZoneOutage } from './questions/zoneOutage';
 import { withReturningPods } from './returningPods';
-import { withUnmountedClaims } from './unmountedClaims';
 import { selectNodes } from './selectNodes';
 import { Simulation } from './simulation/Simulation';
+import { withUnmountedClaims } from './unmountedClaims';
 
 /** @returns the causes of the outcome, if the final state does not show them. */
 function simulate(

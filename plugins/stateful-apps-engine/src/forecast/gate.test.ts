@@ -1,4 +1,4 @@
-import { FORECAST_HARMS } from '../model';
+import { FORECAST_HARMS } from '../common';
 import { decideGate } from './gate';
 
 const decide = (fields, accept = []) =>

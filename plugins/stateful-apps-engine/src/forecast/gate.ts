@@ -1,12 +1,14 @@
-import { reasonsWith } from '../model';
-import { AppForecast, ClusterForecastView } from '../model/clusterForecast';
-import { Forecast, FORECAST_OUTCOMES } from '../model/forecast';
 import {
+  AppForecast,
+  AppVerdict,
+  ClusterForecastView,
+  Forecast,
   FORECAST_HARMS,
+  FORECAST_OUTCOMES,
   ForecastLabel,
   labelsOf,
-} from '../model/forecastImpact';
-import { AppVerdict } from '../model/health';
+  reasonsWith,
+} from '../common';
 
 const UNHEALTHY = 'unhealthy';
 const MAX_FINDINGS = 200;

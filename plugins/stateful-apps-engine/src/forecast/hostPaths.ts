@@ -1,6 +1,6 @@
-import { AssessContext, IdentitySlot } from '../assess/context';
-import { volumeViews } from '../assess/volumes/volumeViews';
-import { VolumeView } from '../model';
+import { VolumeView } from '../common';
+import { AssessContext, IdentitySlot } from '../status/context';
+import { volumeViews } from '../status/volumes/volumeViews';
 import { isTiedToNode } from './placement';
 import { joinNames } from './wording';
 

@@ -11,7 +11,7 @@ import {
   impactRank,
   labelsOf,
   worstImpact,
-} from '../model';
+} from '../common';
 import { countOutcomes, forecastSortKey } from './cluster';
 import { drainOrder } from './drainOrder';
 import { forecast } from './forecast';

@@ -1,5 +1,5 @@
-import { describeStoppedData, StoppedData } from '../assess/members/memberData';
-import { isDataOpaque } from '../assess/workload';
+import { describeStoppedData, StoppedData } from '../status/members/memberData';
+import { isDataOpaque } from '../status/workload';
 import { Simulation } from './simulation/Simulation';
 
 /** What the scenario does to the data that the members report to have few copies. */

@@ -1,5 +1,3 @@
-import { servingElsewhere } from '../assess/replication/siblings';
-import { isOpaque } from '../assess/workload';
 import {
   FailureMode,
   ForecastBlocker,
@@ -7,14 +5,16 @@ import {
   ForecastImpact,
   ForecastOutcome,
   impactOf,
-} from '../model';
+} from '../common';
+import { servingElsewhere } from '../status/replication/siblings';
+import { isOpaque } from '../status/workload';
 import { hasQuorum, quorumOf } from './consul/raftState';
-import { mayStopData } from './memberData';
 import {
   describeInterruption,
   doubtfulOutcome,
   staysDown,
 } from './describePods';
+import { mayStopData } from './memberData';
 import { Simulation } from './simulation/Simulation';
 
 /** Whether the app ends up with fewer pods or a lower failure tolerance. */

@@ -1,6 +1,6 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
-import { AppInputs, StatefulSetFacts } from '../model';
+import { AppInputs, StatefulSetFacts } from '../common';
+import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
 import { withTemplate } from './__testUtils__/withTemplate';
 import { forecast } from './forecast';
 

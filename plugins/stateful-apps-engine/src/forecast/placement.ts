@@ -1,16 +1,20 @@
-import { AssessContext, IdentitySlot } from '../assess/context';
-import { hasData, unknownReason } from '../assess/contextQueries';
-import { tolerates } from '../assess/placement/placement';
+import {
+  canMount,
+  ForecastBlocker,
+  listFirst,
+  matchesNode,
+  NodeFacts,
+  NodeRequirement,
+} from '../common';
+import { AssessContext, IdentitySlot } from '../status/context';
+import { hasData, unknownReason } from '../status/contextQueries';
+import { tolerates } from '../status/placement/placement';
 import {
   boundVolumes,
   fittingNodes,
   Obstacle,
   tolerationsOf,
-} from '../assess/placement/scheduler';
-import { canMount, matchesNode } from '../kubernetes/nodeTerms';
-import { listFirst } from '../lib/format';
-import { ForecastBlocker, NodeFacts } from '../model';
-import { NodeRequirement } from '../model/scheduling';
+} from '../status/placement/scheduler';
 import { joinNames } from './wording';
 
 const COMPUTE_TYPE = 'eks.amazonaws.com/compute-type';

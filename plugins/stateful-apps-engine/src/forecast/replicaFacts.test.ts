@@ -1,6 +1,6 @@
-import { askedInputs } from '../advise/__testUtils__/askedInputs';
-import { createContext } from '../assess/createContext';
-import { ConsulConfigFacts } from '../model';
+import { ConsulConfigFacts } from '../common';
+import { askedInputs } from '../recommendations/__testUtils__/askedInputs';
+import { createContext } from '../status/createContext';
 import { leavesGracefully } from './replicaFacts';
 
 const OFF = { acl: false, minQuorum: 0, leavesOnTerminate: false };

@@ -1,12 +1,13 @@
-import { leaveFailureReasons } from '../assess/consul/leave';
-import { AssessContext } from '../assess/context';
 import {
   dataSurvival,
   dataVolumesOf,
   hasUnlocatedData,
-} from '../assess/volumes/dataSurvival';
-import { IdentityView, StatefulSetFacts } from '../model';
-import { secondsToVoteAfter } from './typicalDurations';
+  IdentityView,
+  secondsToVoteAfter,
+  StatefulSetFacts,
+} from '../common';
+import { leaveFailureReasons } from '../status/consul/leave';
+import { AssessContext } from '../status/context';
 import { joinNames } from './wording';
 
 /** A boolean that may be unknown. */

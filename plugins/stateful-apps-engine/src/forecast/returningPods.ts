@@ -1,4 +1,3 @@
-import { isReturning } from '../assess/identityState';
 import {
   compareHarms,
   Forecast,
@@ -6,7 +5,8 @@ import {
   IdentityView,
   impactRank,
   worstImpact,
-} from '../model';
+} from '../common';
+import { isReturning } from '../status/identityState';
 import { joinNames, pluralizeVerb } from './wording';
 
 /**

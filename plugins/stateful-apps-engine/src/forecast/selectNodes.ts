@@ -1,7 +1,12 @@
-import { matchesLabels, parseLabelSelector } from '../lib/labels';
-import { memoize, memoizeFrozen } from '../lib/memoize';
-import { cleanText } from '../lib/text';
-import { NodeFacts, NodeQuestion } from '../model';
+import {
+  cleanText,
+  matchesLabels,
+  memoize,
+  memoizeFrozen,
+  NodeFacts,
+  NodeQuestion,
+  parseLabelSelector,
+} from '../common';
 
 interface Selection {
   names: Set<string>;

@@ -1,13 +1,13 @@
-import { assessPatroni } from '../assess/replication/patroni';
-import { pinnedNodes } from '../assess/volumes/nodeAffinity';
-import { claimSurvival } from '../assess/volumes/survival';
 import {
   Forecast,
   ForecastQuestion,
   impactOf,
   parseAsideClaim,
   worstImpact,
-} from '../model';
+} from '../common';
+import { assessPatroni } from '../status/replication/patroni';
+import { pinnedNodes } from '../status/volumes/nodeAffinity';
+import { claimSurvival } from '../status/volumes/survival';
 import { worseOutcome } from './cluster';
 import { ForecastCase } from './ForecastCase';
 import { asUnknown } from './outcome';

@@ -1,5 +1,5 @@
 import { budget, chartApp, makeUnready } from '../__testUtils__/chartApp';
-import { assessApp } from '../assess/assessApp';
+import { assessApp } from '../status/assessApp';
 import { drainOrder } from './drainOrder';
 import { forecast } from './forecast';
 

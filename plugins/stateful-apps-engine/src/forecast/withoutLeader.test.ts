@@ -1,6 +1,6 @@
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
-import { ForecastOutcome, ForecastQuestion } from '../model';
+import { ForecastOutcome, ForecastQuestion } from '../common';
+import { assessApp } from '../status/assessApp';
 import { forecast } from './forecast';
 
 const lose = (...ordinals: number[]) =>

@@ -1,5 +1,4 @@
-import { nameVolumes } from '../assess/volumes/dataSurvival';
-import { VolumeView } from '../model';
+import { nameVolumes, VolumeView } from '../common';
 
 /** The verb that agrees with a number of names. */
 export function pluralizeVerb(

@@ -4,7 +4,7 @@ import {
   PodFacts,
   ResourceName,
   TimelineEntry,
-} from '../model';
+} from '../common';
 
 /** The inputs and the resulting view of an app at one moment. */
 export interface Observation {

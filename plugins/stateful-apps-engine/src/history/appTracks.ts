@@ -1,5 +1,5 @@
-import { evidence } from '../assess/checks/check';
-import { HealthState, Verdict } from '../model';
+import { HealthState, Verdict } from '../common';
+import { evidence } from '../status/checks/check';
 import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 
 const FIELDS: Record<

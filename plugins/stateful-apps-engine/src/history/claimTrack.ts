@@ -1,7 +1,6 @@
-import { evidence } from '../assess/checks/check';
-import { isClaimOf } from '../assess/volumes/claimRecord';
-import { AppView, ClaimFacts } from '../model';
-import { parseAsideClaim } from '../model/snapshots';
+import { AppView, ClaimFacts, parseAsideClaim } from '../common';
+import { evidence } from '../status/checks/check';
+import { isClaimOf } from '../status/volumes/claimRecord';
 import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 
 function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {

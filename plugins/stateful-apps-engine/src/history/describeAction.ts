@@ -1,13 +1,13 @@
-import { evidence } from '../assess/checks/check';
-import { nameObject } from '../create/preflight/existingObjects';
 import {
   CreateAppResult,
   DeleteAppResult,
+  nameObject,
   RepairRun,
   RepairState,
   TimelineEntry,
-} from '../model';
-import { titleOfRun } from '../repair/run/describeRun';
+  titleOfRun,
+} from '../common';
+import { evidence } from '../status/checks/check';
 
 const MAX_OBJECTS = 20;
 

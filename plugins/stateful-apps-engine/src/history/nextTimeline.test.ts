@@ -1,6 +1,6 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { assessApp } from '../assess/assessApp';
-import { AppInputs, ConsulProbe } from '../model';
+import { AppInputs, ConsulProbe } from '../common';
+import { assessApp } from '../status/assessApp';
 import { nextTimeline } from './nextTimeline';
 import { TimelineMarks } from './Track';
 

@@ -1,4 +1,4 @@
-import { AppInputs, AppView, PodFacts } from '../model';
+import { AppInputs, AppView, PodFacts } from '../common';
 import { setTrack, verdictTrack } from './appTracks';
 import { claimTrack } from './claimTrack';
 import {

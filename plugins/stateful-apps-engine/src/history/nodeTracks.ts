@@ -1,6 +1,5 @@
-import { evidence } from '../assess/checks/check';
-import { listFirst } from '../lib/format';
-import { AppView, NodeFacts } from '../model';
+import { AppView, listFirst, NodeFacts } from '../common';
+import { evidence } from '../status/checks/check';
 import { isKnown, Track } from './Track';
 
 const SENTENCES: Record<NodeFacts['ready'], string> = {

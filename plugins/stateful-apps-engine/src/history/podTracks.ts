@@ -1,5 +1,5 @@
-import { evidence } from '../assess/checks/check';
-import { IdentityView, PodFacts } from '../model';
+import { IdentityView, PodFacts } from '../common';
+import { evidence } from '../status/checks/check';
 import { EntryDraft, isKnown, Track } from './Track';
 
 const NONE = 'none';

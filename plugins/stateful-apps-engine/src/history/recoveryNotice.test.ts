@@ -1,5 +1,8 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../annotations';
-import { HealthState, TimelineEntry } from '../model';
+import {
+  ANNOTATION_ACCEPTED_LOSS,
+  HealthState,
+  TimelineEntry,
+} from '../common';
 import { recoveryNotice } from './recoveryNotice';
 
 const at = (minute: number) => `2027-01-01T10:${minute}:00Z`;

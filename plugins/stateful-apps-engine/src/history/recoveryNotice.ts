@@ -1,13 +1,13 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../annotations';
-import { wholeSeconds } from '../lib/format';
 import {
+  ANNOTATION_ACCEPTED_LOSS,
   FAILURE_MODES,
   FailureMode,
   hasTrait,
   StatefulSetFacts,
   TimelineEntry,
-} from '../model';
-import { Notice } from '../notices';
+  wholeSeconds,
+} from '../common';
+import { Notice } from '../notifications/notices';
 
 interface Incident {
   /** `Notice.told` of its last alert. */

@@ -1,8 +1,8 @@
 import { readRecording } from '../__testUtils__/readRecording';
-import { AppInputs } from '../model';
+import { AppInputs } from '../common';
+import { assessApp } from '../status/assessApp';
 import { nextTimeline } from './nextTimeline';
 import { TimelineMarks } from './Track';
-import { assessApp } from '../assess/assessApp';
 
 describe('a StatefulSet that is recreated around its pods', () => {
   it('adds no pod events to the timeline, in whatever order the watches report it', () => {

@@ -1,13 +1,17 @@
 import fc from 'fast-check';
 import {
-  HeldLogEntry,
+  ContainerFacts,
   insertLogEntries,
+  LogEntry,
+  PodFacts,
+} from '../common';
+import {
+  HeldLogEntry,
   logSourcesOf,
   parseLogLine,
   releaseLogEntries,
   whyContainerEnded,
 } from './logs';
-import { ContainerFacts, LogEntry, PodFacts } from './model';
 
 const ESCAPE = String.fromCharCode(27);
 

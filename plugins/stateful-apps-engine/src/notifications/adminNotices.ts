@@ -1,5 +1,4 @@
-import { formatAppName, AppView, FailureMode } from './model';
-import { hasTrait } from './model/reasonTraits';
+import { AppView, FailureMode, formatAppName, hasTrait } from '../common';
 import { certificateNotice, Notice } from './notices';
 
 /** What administrators are told about an app without an owner, the most urgent first. */

@@ -1,13 +1,18 @@
-import { loadFixture } from './__fixtures__';
+import { loadFixture } from '../__fixtures__';
 import {
   LEADERLESS,
   MemberCase,
   memberInputs,
-} from './__fixtures__/memberInputs';
-import { assessApp, assessWithClock } from './assess/assessApp';
-import { AppView, FailureMode, HealthState, ResourceFreshness } from './model';
+} from '../__fixtures__/memberInputs';
+import {
+  AppView,
+  FailureMode,
+  HealthState,
+  ResourceFreshness,
+} from '../common';
+import { withOperation } from '../operations/status/withOperation';
+import { assessApp, assessWithClock } from '../status/assessApp';
 import { nextNotice, NoticeCase } from './notices';
-import { withOperation } from './repair/status/withOperation';
 
 const MINUTE = 60_000;
 const NOW = Date.parse('2026-12-17T10:00:00Z');

@@ -1,10 +1,12 @@
-import { describePodsOnly } from './assess/checked';
-import { RENEWAL_MS } from './assess/consul/certificates';
-import { hasRoom } from './assess/volumes/usage';
-import { AppView, formatAppName, HealthState, isWorse } from './model';
-
-/** Begins the line of a task's log that its page also shows. */
-export const TASK_WARNING = 'Action required. The task keeps waiting';
+import {
+  AppView,
+  formatAppName,
+  HealthState,
+  isWorse,
+  RENEWAL_MS,
+} from '../common';
+import { describePodsOnly } from '../status/checked';
+import { hasRoom } from '../status/volumes/usage';
 
 /** A notification for the owners of an app. */
 export interface Notice {

@@ -1,5 +1,5 @@
 import { loadFixture } from '../__fixtures__';
-import { underSource } from '../lib/__testUtils__/underSource';
+import { underSource } from '../__testUtils__/underSource';
 import { approvedRun, quorumLostInputs } from './__testUtils__';
 import { nextMove } from './nextMove';
 import { planRepair } from './planRepair';

@@ -1,4 +1,4 @@
-import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../model';
+import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../common';
 import {
   LOST_IDS,
   onEmptyDir,

@@ -1,7 +1,13 @@
-import { AppInputs, RepairMove, RepairRun } from '../model';
+import {
+  AppInputs,
+  canStopWaiting,
+  describeGivenUp,
+  RepairMove,
+  RepairRun,
+  startedChanges,
+} from '../common';
 import { resumeTasks, withPauseKept } from './facts/sourcePause';
-import { describeGivenUp } from './operations/quorum/givenUpHosts';
-import { isStrategyBorrowed } from './operations/shared/storageSteps';
+import { isStrategyBorrowed } from './planners/shared/storageSteps';
 import { describeResult } from './run/describeResult';
 import { requireOperator } from './run/instructions';
 import { describeLostSurvivor } from './run/lostSurvivor';
@@ -11,13 +17,7 @@ import { recreationMove } from './run/recreationMove';
 import { snapshotMove } from './run/snapshotMove';
 import { stepMove } from './run/stepMove';
 import { findUnstatedLoss } from './run/unstatedLoss';
-import {
-  canStopWaiting,
-  hasTimedOut,
-  isRecovery,
-  startedChanges,
-  unfinishedWork,
-} from './steps/progress';
+import { hasTimedOut, isRecovery, unfinishedWork } from './steps/progress';
 
 /** A cancellation that came just too late must not cost the checks that follow an ordinary wait. */
 const CANCEL_MS = 90_000;

@@ -1,6 +1,6 @@
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
-import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
-import { AppInputs, RepairGuard } from '../model';
+import { annotatedBy } from '../__testUtils__/annotatedBy';
+import { AppInputs, RepairGuard } from '../common';
 import { mixedSurvivors } from './__testUtils__/mixedSurvivors';
 import {
   LOST_AT,

@@ -1,5 +1,3 @@
-import { serverContainer } from '../assess/contextQueries';
-import { restartsAfterExit } from '../assess/identityState';
 import {
   AppInputs,
   GuardResult,
@@ -7,23 +5,25 @@ import {
   RepairRequest,
   RepairStep,
   RepairStrategy,
-} from '../model';
+} from '../common';
+import { serverContainer } from '../status/contextQueries';
+import { restartsAfterExit } from '../status/identityState';
 import { RepairFacts } from './facts/RepairFacts';
 import { agentTokenTasks } from './judge/chartTasks';
 import { judgeRecovery } from './judge/judgePlan';
 import { judgeSource } from './judge/judgeSource';
 import { planWithoutSteps } from './judge/planWithoutSteps';
-import { estimateDataLoss } from './operations/quorum/dataLoss';
-import { gatherRecovery } from './operations/quorum/deadHosts';
-import { checkGuards } from './operations/quorum/guards/checkGuards';
-import { heldDrainRisks } from './operations/quorum/guards/drains';
-import { describeMissingNodes } from './operations/quorum/missingNodes';
-import { correctExpect } from './operations/quorum/steps/bootstrapExpect';
+import { planOperation } from './plan/planOperation';
+import { estimateDataLoss } from './planners/quorum/dataLoss';
+import { gatherRecovery } from './planners/quorum/deadHosts';
+import { checkGuards } from './planners/quorum/guards/checkGuards';
+import { heldDrainRisks } from './planners/quorum/guards/drains';
+import { describeMissingNodes } from './planners/quorum/missingNodes';
+import { correctExpect } from './planners/quorum/steps/bootstrapExpect';
 import {
   restartInPlaceSteps,
   saveAndRebuildSteps,
-} from './operations/quorum/steps/strategies';
-import { planOperation } from './plan/planOperation';
+} from './planners/quorum/steps/strategies';
 
 function explainStrategy(
   { context, survivors }: RepairFacts,

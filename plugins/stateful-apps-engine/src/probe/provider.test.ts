@@ -1,4 +1,4 @@
-import { MemberReport } from '../model';
+import { MemberReport } from '../common';
 import { parseMemberAnswers } from './provider';
 
 const REPORT = { role: 'leader', problems: [] };

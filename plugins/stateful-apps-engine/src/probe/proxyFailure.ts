@@ -1,7 +1,11 @@
-import { CONNECT } from '../lib/connectCommand';
-import { asRecord, asSentence } from '../lib/json';
-import { cleanText } from '../lib/text';
-import { ProbeError, ProbeErrorKind } from '../model';
+import {
+  asRecord,
+  asSentence,
+  cleanText,
+  CONNECT,
+  ProbeError,
+  ProbeErrorKind,
+} from '../common';
 
 /** Decodes a body as UTF-8. Invalid bytes become U+FFFD. */
 export function bodyText(body: Uint8Array | string): string {

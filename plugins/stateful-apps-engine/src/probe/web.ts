@@ -1,22 +1,6 @@
 import { defaultTreeAdapter, DefaultTreeAdapterTypes, parse } from 'parse5';
-import { asText } from '../lib/json';
-import { detachString } from '../lib/text';
-import { WebProbe } from '../model';
+import { asText, detachString, WebProbe } from '../common';
 import { bodyText, readProxyFailure } from './proxyFailure';
-
-const PATH = /^\/[\w.~/-]{0,255}$/;
-
-/**
- * Whether a path may be requested from a web server. The path is appended to
- * the pod's proxy URL, so it must not be able to leave that URL.
- */
-export function isWebPath(path: string): boolean {
-  return (
-    PATH.test(path) &&
-    !path.includes('//') &&
-    path.split('/').every(segment => segment !== '.' && segment !== '..')
-  );
-}
 
 /** Only the start of a page is parsed, because parse time is quadratic in tags and attributes. */
 const SEARCHED_LENGTH = 16 * 1024;

@@ -1,5 +1,3 @@
-import { OutsideServer } from '../assess/consul/outsideServers';
-import { AssessContext } from '../assess/context';
 import {
   AdviceItem,
   AdvicePatch,
@@ -8,7 +6,9 @@ import {
   AppKindName,
   ConsulTraits,
   ObjectRef,
-} from '../model';
+} from '../common';
+import { OutsideServer } from '../status/consul/outsideServers';
+import { AssessContext } from '../status/context';
 
 /** The input of every check. */
 export interface AdviceCase {

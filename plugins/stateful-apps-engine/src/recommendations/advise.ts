@@ -1,41 +1,40 @@
 import {
-  ANNOTATION_DISMISSED_RECOMMENDATIONS,
-  ANNOTATION_SNAPSHOTS,
-} from '../annotations';
-import { assessConsul } from '../assess/consul/assessConsul';
-import { isConsulChart, PACING_GUIDE } from '../assess/consul/helmChart';
-import {
-  expectedVoters,
-  outsideServers,
-} from '../assess/consul/outsideServers';
-import { AssessContext } from '../assess/context';
-import { createContext } from '../assess/createContext';
-import { protectionOf } from '../assess/protection/protectionOf';
-import { adviseRecreation } from '../assess/source/adviseRecreation';
-import { findSource } from '../assess/source/findSource';
-import {
-  describeApp,
-  lastingCopies,
-  singleCopies,
-  slotsWithData,
-} from '../assess/volumes/copies';
-import { dataSurvival } from '../assess/volumes/dataSurvival';
-import { volumeViews } from '../assess/volumes/volumeViews';
-import { isOpaque } from '../assess/workload';
-import { toYaml } from '../create/toYaml';
-import { listFirst } from '../lib/format';
-import { splitNames } from '../lib/text';
-import {
   Advice,
   ADVICE_REASONS,
   ADVICE_SEVERITIES,
   AdviceCounts,
   AdviceItem,
   AdviceReason,
+  ANNOTATION_DISMISSED_RECOMMENDATIONS,
+  ANNOTATION_SNAPSHOTS,
   AppInputs,
-} from '../model';
-import { AppView } from '../model/view';
-import { whyNotReplacePods } from '../repair/judge/vetAdvice';
+  AppView,
+  dataSurvival,
+  listFirst,
+  splitNames,
+  toYaml,
+} from '../common';
+import { whyNotReplacePods } from '../operations/judge/vetAdvice';
+import { assessConsul } from '../status/consul/assessConsul';
+import { isConsulChart, PACING_GUIDE } from '../status/consul/helmChart';
+import {
+  expectedVoters,
+  outsideServers,
+} from '../status/consul/outsideServers';
+import { AssessContext } from '../status/context';
+import { createContext } from '../status/createContext';
+import { protectionOf } from '../status/protection/protectionOf';
+import { adviseRecreation } from '../status/source/adviseRecreation';
+import { describeSource } from '../status/source/describeSource';
+import { findSource } from '../status/source/findSource';
+import {
+  describeApp,
+  lastingCopies,
+  singleCopies,
+  slotsWithData,
+} from '../status/volumes/copies';
+import { volumeViews } from '../status/volumes/volumeViews';
+import { isOpaque } from '../status/workload';
 import {
   AdviceCase,
   AdviceCheck,
@@ -77,7 +76,6 @@ import {
   wrongBootstrapExpect,
 } from './consul/serverCount';
 import { patchCommands } from './patch';
-import { describeSource } from './source';
 
 /**
  * Whether all Raft servers belong to this StatefulSet. This common case saves a

@@ -1,4 +1,4 @@
-import { AdviceReason, ConsulConfigFacts } from '../model';
+import { AdviceReason, ConsulConfigFacts } from '../common';
 import { askedInputs } from './__testUtils__/askedInputs';
 import { advise } from './advise';
 

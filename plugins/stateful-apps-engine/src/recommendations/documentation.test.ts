@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { ADVICE_REASONS } from '../model';
+import { ADVICE_REASONS } from '../common';
 import { ADVICE_CHECKS } from './advise';
 
 const PAGE = join(__dirname, '../../../../docs/reference/recommendations.md');

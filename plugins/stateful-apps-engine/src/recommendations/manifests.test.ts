@@ -1,4 +1,4 @@
-import { AdviceReason } from '../model';
+import { AdviceReason } from '../common';
 import { adviceOn } from './__testUtils__/adviceOn';
 import { AppObjects } from './__testUtils__/AppObjects';
 import { advise } from './advise';

@@ -1,4 +1,4 @@
-import { AdviceReason } from '../model';
+import { AdviceReason } from '../common';
 import { AppObjects } from './__testUtils__/AppObjects';
 import { change } from './__testUtils__/change';
 import { advise } from './advise';

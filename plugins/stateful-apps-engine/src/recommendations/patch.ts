@@ -1,26 +1,6 @@
-import { quote, recreateCommand, shellCommand } from '../lib/shell';
-import { ArgumentFacts, ConsulTraits } from '../model';
+import { ConsulTraits, quote, recreateCommand, shellCommand } from '../common';
+import { pointer } from '../operations/steps/writes/changeArgument';
 import { AdviceCase, PatchPlan } from './AdviceCheck';
-
-function pointer({ container }: ConsulTraits, path: string): string {
-  return `/spec/template/spec/containers/${container}/${path}`;
-}
-
-/**
- * JSON patch operations that change one argument. The patch fails if the
- * argument has changed meanwhile.
- */
-export function changeArgument(
-  consul: ConsulTraits,
-  argument: ArgumentFacts,
-  value: string,
-): object[] {
-  const path = pointer(consul, argument.path);
-  return [
-    { op: 'test', path, value: argument.value },
-    { op: 'replace', path, value },
-  ];
-}
 
 /** Appends an argument to the agent. Empty if a script starts the agent. */
 export function addArgument(consul: ConsulTraits, value: string): object[] {

@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { AdviceReason } from '../model';
+import { AdviceReason } from '../common';
 import { advise } from './advise';
 
 /** Tested in `traps.test.ts`, with recordings of their own. */

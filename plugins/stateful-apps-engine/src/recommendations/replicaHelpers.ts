@@ -1,7 +1,6 @@
-import { replacesUnavailable } from '../assess/rollout/replacement';
-import { updatesAtOnce } from '../assess/rollout/rollout';
-import { quote } from '../lib/shell';
-import { StatefulSetFacts } from '../model';
+import { quote, StatefulSetFacts } from '../common';
+import { replacesUnavailable } from '../status/rollout/replacement';
+import { updatesAtOnce } from '../status/rollout/rollout';
 import { AdviceCase } from './AdviceCheck';
 
 /**

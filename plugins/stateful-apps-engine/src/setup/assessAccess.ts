@@ -1,8 +1,6 @@
-import { shellCommand } from '../lib/shell';
+import { grantCommand, GRANTS, SetupPermission, shellCommand } from '../common';
 import { SetupCredentialFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME, sentence } from './findings';
-import { grantCommand } from './grantFix';
-import { GRANTS, SetupPermission } from './grants';
 import { MAX_NAMESPACES, SetupReview } from './planAccess';
 
 type Denial = SetupReview & { denied: SetupPermission[] };

@@ -1,4 +1,4 @@
-import { SetupCheck } from '../model';
+import { SetupCheck } from '../common';
 import { SetupCredentialFacts } from './facts';
 
 const MAX_SKEW_SECONDS = 30;

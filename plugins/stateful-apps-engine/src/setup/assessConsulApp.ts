@@ -1,7 +1,6 @@
-import { SetupCheck } from '../model';
-import { SetupAppFacts, SetupConsulToken, SetupTrial } from './facts';
+import { describeExpiry, SetupCheck, SetupConsulToken } from '../common';
+import { SetupAppFacts, SetupTrial } from './facts';
 import { Finding, OUT_OF_TIME, sentence } from './findings';
-import { describeExpiry } from './tokenExpiry';
 
 /** A policy may grant these only for the servers' names, which is enough. */
 const BY_NAME = ['agent:read', 'node:read'];

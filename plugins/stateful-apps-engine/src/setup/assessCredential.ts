@@ -1,8 +1,6 @@
-import { shellCommand } from '../lib/shell';
+import { describeExpiry, SetupCredential, shellCommand } from '../common';
 import { SetupCredentialFacts } from './facts';
 import { Finding, OUT_OF_TIME, sentence } from './findings';
-import { SetupCredential } from './grants';
-import { describeExpiry } from './tokenExpiry';
 
 const TOKEN_SETTINGS: Record<SetupCredential, string> = {
   read: 'statefulApps.clusters[].read.serviceAccountToken',

@@ -1,4 +1,4 @@
-import { MissingOwners } from '../model';
+import { MissingOwners } from '../common';
 import { SetupFacts } from './facts';
 import { Finding, listSome } from './findings';
 

@@ -1,6 +1,11 @@
-import { describeBlocked } from '../advise/checks/recoveryBlocked';
-import { listNames, wholeSeconds } from '../lib/format';
-import { RECOVERY_NAMES, RecoveryCheckView, SetupCheck } from '../model';
+import {
+  listNames,
+  RECOVERY_NAMES,
+  RecoveryCheckView,
+  SetupCheck,
+  wholeSeconds,
+} from '../common';
+import { describeBlocked } from '../recommendations/checks/recoveryBlocked';
 import { Finding, sentence } from './findings';
 
 type Result = Omit<RecoveryCheckView, 'asOf'>;

@@ -1,5 +1,11 @@
-import { connectCommand } from '../lib/connectCommand';
-import { ClusterSetupView, SetupCheck, SetupStatus, SetupView } from '../model';
+import {
+  ClusterSetupView,
+  connectCommand,
+  describeExpiry,
+  SetupCheck,
+  SetupStatus,
+  SetupView,
+} from '../common';
 import { assessAccess } from './assessAccess';
 import { assessClock } from './assessClock';
 import { assessConsulApp } from './assessConsulApp';
@@ -10,7 +16,6 @@ import { assessRecovery } from './assessRecovery';
 import { assessUserAccess } from './assessUsers';
 import { SetupClusterFacts, SetupFacts, SetupFeatureFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME, sentence } from './findings';
-import { describeExpiry } from './tokenExpiry';
 
 /** Unknown ranks above a warning, so that it never hides behind a working setup. */
 const WORST_FIRST: SetupStatus[] = [

@@ -1,4 +1,4 @@
-import { CONNECT } from '../lib/connectCommand';
+import { CONNECT } from '../common';
 import { SetupFacts } from './facts';
 import { Finding, listSome } from './findings';
 

@@ -1,7 +1,12 @@
-import { ClusterStatusView, MissingOwners, RecoveryCheckView } from '../model';
-import { SetupCredential } from './grants';
+import {
+  ClusterStatusView,
+  MissingOwners,
+  RecoveryCheckView,
+  SetupConsulTokens,
+  SetupCredential,
+  TokenLifetime,
+} from '../common';
 import { SetupAccessPlan } from './planAccess';
-import { TokenLifetime } from './tokenExpiry';
 
 /** Why a request of the setup check failed. @internal */
 export interface SetupFailure {
@@ -46,25 +51,6 @@ export interface SetupTrial<T = unknown> {
   pod?: string;
   value?: T;
   failure?: SetupFailure;
-}
-
-/** One Consul token, and what Consul says about it. @internal */
-export interface SetupConsulToken {
-  setting: 'token' | 'repairToken' | 'snapshotToken';
-  /** The ACL permissions that it lacks. */
-  missing?: string[];
-  /** Consul's answer, if it does not accept the token. */
-  refusal?: string;
-  expiresAt?: string;
-}
-
-/** The Consul tokens that the gateway has for one server. @internal */
-export interface SetupConsulTokens {
-  tokens: SetupConsulToken[];
-  /** Why the app's Secret cannot be read. */
-  problem?: string;
-  /** Whether the token from the app's Secret goes to a server without TLS. */
-  isUnverified?: boolean;
 }
 
 /** What was tried on one Consul app. @internal */

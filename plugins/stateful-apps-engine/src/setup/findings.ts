@@ -1,5 +1,4 @@
-import { cleanText } from '../lib/text';
-import { SetupCheck } from '../model';
+import { cleanText, SetupCheck } from '../common';
 
 /** A check without its ID and title. */
 export type Finding = Omit<SetupCheck, 'id' | 'title'>;

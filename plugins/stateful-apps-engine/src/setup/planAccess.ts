@@ -1,10 +1,11 @@
-import { matchesNamespace, namespaceEntryType } from '../input/namespaces';
 import {
+  matchesNamespace,
+  namespaceEntryType,
   permissionsOf,
   SetupCredential,
   SetupGrantName,
   SetupPermission,
-} from './grants';
+} from '../common';
 
 /** The most namespaces that one run checks, per cluster and credential. */
 export const MAX_NAMESPACES = 10;

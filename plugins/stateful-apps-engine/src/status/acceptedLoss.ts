@@ -1,6 +1,9 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../annotations';
-import { wholeSeconds } from '../lib/format';
-import { AppInputs, RecordedLoss } from '../model';
+import {
+  ANNOTATION_ACCEPTED_LOSS,
+  AppInputs,
+  RecordedLoss,
+  wholeSeconds,
+} from '../common';
 
 type Facts = Pick<AppInputs, 'statefulSet' | 'now'>;
 

@@ -1,11 +1,10 @@
+import fc from 'fast-check';
 import { existsSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { gzipSync } from 'zlib';
-import fc from 'fast-check';
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
-import { AppInputs, RESOURCE_NAMES, ResourceName } from '../model';
+import { AppInputs, RESOURCE_NAMES, ResourceName, sentView } from '../common';
 import { assessApp } from './assessApp';
-import { sentView } from './views/sentView';
 
 const UPDATE = process.env.UPDATE_GOLDEN === '1';
 

@@ -1,12 +1,14 @@
-import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../annotations';
 import {
   AppInputs,
   AppView,
   IdentityView,
+  LABEL_INSTANCE,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
   OutageClock,
   ReplicationClock,
   SetView,
-} from '../model';
+} from '../common';
 import { whatIsChecked } from './checked';
 import { AppCase } from './checks/app/AppCheck';
 import { assessVerdict } from './checks/app/assessVerdict';

@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../__fixtures__';
-import { ANNOTATION_SNAPSHOTS } from '../annotations';
+import { ANNOTATION_SNAPSHOTS } from '../common';
 import { assessApp } from './assessApp';
 
 const LOST: FixtureName[] = ['consul-all-lost', 'consul-recreated-empty'];

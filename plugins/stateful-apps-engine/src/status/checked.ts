@@ -1,4 +1,4 @@
-import { AppVerdict, AppView } from '../model';
+import { AppVerdict } from '../common';
 import { AssessContext } from './context';
 import { assessMembers } from './members/assessMembers';
 import { problemsWith } from './members/memberData';
@@ -20,20 +20,4 @@ export function describePodsOnly({
 }: AppVerdict): string | undefined {
   if (state !== 'healthy' || checked !== 'pods') return undefined;
   return reason === 'ScaledToZero' ? 'is stopped' : 'has the status Pods ready';
-}
-
-/**
- * Whether the replicas are asked for their data. Only then does a replica
- * without an answer deserve a warning of its own.
- */
-export function isDataQueried({
-  kind,
-  verdict,
-  identities,
-  probingOff,
-}: AppView): boolean {
-  if (identities.some(it => it.data)) return true;
-  if (kind === 'web' || verdict.checked === 'pods' || probingOff) return false;
-  // A healthy member without data shows that its provider reports no log position.
-  return kind === 'consul' || identities.every(it => it.state !== 'healthy');
 }

@@ -1,14 +1,12 @@
 import {
-  completeApp,
-  withoutTemplateSettings,
-} from '../kubernetes/detect/consul/completeApp';
-import {
   AppInputs,
+  completeApp,
   ConsulConfigFacts,
   DetectedApp,
   ObservedAgent,
   StatefulSetFacts,
-} from '../model';
+  withoutTemplateSettings,
+} from '../common';
 import { observeAgent } from './consul/observeAgent';
 import { IdentitySlot } from './context';
 import { isProviderUnused } from './members/optionalProvider';

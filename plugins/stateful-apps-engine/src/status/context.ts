@@ -7,7 +7,7 @@ import {
   ResourceFreshness,
   ResourceName,
   StatefulSetFacts,
-} from '../model';
+} from '../common';
 
 /** One ordinal of the StatefulSet, with its pod. */
 export interface IdentitySlot {

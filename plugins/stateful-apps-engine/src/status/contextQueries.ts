@@ -1,5 +1,9 @@
-import { wholeSeconds } from '../lib/format';
-import { ContainerFacts, IdentityView, ResourceName } from '../model';
+import {
+  ContainerFacts,
+  IdentityView,
+  ResourceName,
+  wholeSeconds,
+} from '../common';
 import { AssessContext, IdentitySlot } from './context';
 
 /** Whether a resource has data, even if it is stale. */

@@ -1,11 +1,11 @@
-import { memoizeFrozen } from '../lib/memoize';
 import {
   AppInputs,
+  memoizeFrozen,
+  NodeFacts,
   ResourceFreshness,
   ResourceName,
   StatefulSetFacts,
-} from '../model';
-import { NodeFacts } from '../model/nodeFacts';
+} from '../common';
 import { completeSet } from './completeSet';
 import { AssessContext, IdentitySlot } from './context';
 

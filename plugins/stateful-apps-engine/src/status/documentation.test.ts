@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { FAILURE_MODES } from '../model';
+import { FAILURE_MODES } from '../common';
 
 const PAGE = join(__dirname, '../../../../docs/failure-modes.md');
 

@@ -1,6 +1,5 @@
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
-import { wholeSeconds } from '../lib/format';
-import { AppInputs } from '../model';
+import { AppInputs, wholeSeconds } from '../common';
 import { assessApp } from './assessApp';
 
 /** The probe field that stores the response of each endpoint. */

@@ -7,7 +7,7 @@ import {
   FailureMode,
   MemberProbe,
   ResourceName,
-} from '../model';
+} from '../common';
 import { assessApp } from './assessApp';
 import { APP_CHECKS } from './checks/app/assessVerdict';
 import { checkQueried } from './checks/app/availability';

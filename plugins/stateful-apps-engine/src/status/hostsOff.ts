@@ -1,4 +1,4 @@
-import { ANNOTATION_MACHINES_OFF } from '../annotations';
+import { ANNOTATION_MACHINES_OFF } from '../common';
 import { AssessContext } from './context';
 
 /** An operator's confirmation that a host is permanently off. */

@@ -1,5 +1,11 @@
 import { loadFixture } from '../__fixtures__';
-import { AppInputs, AppView, dnsNameOf, FailureMode, PodFacts } from '../model';
+import {
+  AppInputs,
+  AppView,
+  dnsNameOf,
+  FailureMode,
+  PodFacts,
+} from '../common';
 import { assessApp } from './assessApp';
 
 function web(change: (inputs: AppInputs, pods: PodFacts[]) => void): AppView {

@@ -1,9 +1,9 @@
 import {
-  IdentityView,
   ContainerFacts,
+  IdentityView,
   PodFacts,
   StatefulSetFacts,
-} from '../model';
+} from '../common';
 import { AssessContext } from './context';
 import { timeSince } from './contextQueries';
 

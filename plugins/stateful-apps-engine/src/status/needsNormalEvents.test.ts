@@ -1,5 +1,5 @@
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
-import { AppInputs } from '../model';
+import { AppInputs } from '../common';
 import { assessApp } from './assessApp';
 import { needsNormalEvents } from './needsNormalEvents';
 

@@ -1,4 +1,4 @@
-import { ClaimFacts, EventFacts, PodFacts, StatefulSetFacts } from '../model';
+import { ClaimFacts, EventFacts, PodFacts, StatefulSetFacts } from '../common';
 import { isReady } from './identityState';
 
 /** `checkProbeKills` reports a restart loop for up to this long after a kill. */

@@ -1,5 +1,5 @@
 import { loadFixture } from '../__fixtures__';
-import { AppInputs, AppView, FailureMode, PodFacts } from '../model';
+import { AppInputs, AppView, FailureMode, PodFacts } from '../common';
 import { assessApp } from './assessApp';
 
 type Change = (pod: PodFacts, inputs: AppInputs) => void;

@@ -1,4 +1,4 @@
-import { ProbeError, ProbeErrorKind } from '../model';
+import { ProbeError, ProbeErrorKind } from '../common';
 import { readRejection } from './consul/tokenRejection';
 import { AssessContext, IdentitySlot } from './context';
 

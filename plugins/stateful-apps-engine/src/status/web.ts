@@ -4,7 +4,7 @@ import {
   IdentityView,
   PageView,
   WebProbe,
-} from '../model';
+} from '../common';
 import { evidence } from './checks/check';
 import { AssessContext, IdentitySlot } from './context';
 import { timeSince } from './contextQueries';

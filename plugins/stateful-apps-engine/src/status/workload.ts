@@ -1,7 +1,11 @@
-import { DisruptionBudgetFacts, StatefulSetFacts } from '../model';
-import { NodeFacts } from '../model/nodeFacts';
-import { AppDescription, DescriptionSource } from '../model/replication';
-import { ImageTraits } from '../model/workload';
+import {
+  AppDescription,
+  DescriptionSource,
+  DisruptionBudgetFacts,
+  ImageTraits,
+  NodeFacts,
+  StatefulSetFacts,
+} from '../common';
 
 /** Whether only Kubernetes reports on the app: it is not Consul or nginx, and has no member health. */
 export function isOpaque({ app }: StatefulSetFacts): boolean {

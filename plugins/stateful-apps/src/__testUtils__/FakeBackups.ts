@@ -1,4 +1,4 @@
-import { backupView } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { backupView } from '@stateful-apps/engine/testUtils';
 import { http, HttpResponse } from 'msw';
 import { NOW } from './now';
 

@@ -1,13 +1,7 @@
 import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
-import {
-  assessApp,
-  nextTimeline,
-  TimelineMarks,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  FixtureName,
-  loadFixture,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { nextTimeline, TimelineMarks } from '@stateful-apps/engine/history';
+import { assessApp } from '@stateful-apps/engine/status';
+import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
 
 /** The backend's timeline for a sequence of fixtures, newest first. */
 export function recordedTimeline(...names: FixtureName[]): TimelineEntry[] {

@@ -5,8 +5,8 @@ import { makeStyles } from '@material-ui/core/styles';
 import { useEffect, useRef } from 'react';
 import { Helmet } from 'react-helmet';
 import { Link, useLocation, useNavigationType } from 'react-router-dom';
-import { statefulAppsApiRef } from '../../api';
-import { useText } from '../../hooks/useText';
+import { statefulAppsApiRef } from '../api';
+import { useText } from '../hooks/useText';
 
 const useStyles = makeStyles(
   theme => ({

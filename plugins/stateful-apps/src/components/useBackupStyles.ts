@@ -1,5 +1,5 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { toneColor } from '../../components/useToneStyles';
+import { toneColor } from './useToneStyles';
 
 /** Styles that the backup components share. */
 export const useBackupStyles = makeStyles(

@@ -1,10 +1,10 @@
 import { act, renderHook } from '@testing-library/react';
 import { consulView } from '../__testUtils__/appView';
 import { withApi } from '../__testUtils__/withApi';
-import { useBackups } from './backups/useBackups';
+import { useBackups } from '../hooks/useBackups';
 import { usePolled } from './nodes/usePolled';
-import { useRepairPlan } from './repair/usePlan';
-import { useRepairs } from './repair/useRepairs';
+import { useRepairPlan } from './operations/usePlan';
+import { useRepairs } from './operations/useRepairs';
 
 const view = consulView(3);
 const UPDATE = { repair: 'update' };

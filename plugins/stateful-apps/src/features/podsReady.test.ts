@@ -1,11 +1,11 @@
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { appView } from '../__testUtils__/appView';
 import { t } from '../__testUtils__/englishText';
+import { headlineModel } from '../model/headlineModel';
 import { boardModel } from './board/model/board';
 import { fleetOrder } from './fleet/FleetList';
 import { fleetRow } from './fleet/model';
-import { timelineMarkdown } from './timeline/model';
-import { headlineModel } from '../model/headlineModel';
+import { timelineMarkdown } from './history/timeline/model';
 
 function viewOf(replicas: number, verdict: object) {
   const view = appView(replicas);

@@ -6,9 +6,9 @@ import {
   BackupsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useReducer } from 'react';
-import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
-import { usePoll } from '../../hooks/usePoll';
+import { StatefulAppsApi, statefulAppsApiRef } from '../api';
+import { QueryResult, useAppQuery } from './useAppQuery';
+import { usePoll } from './usePoll';
 
 const BUSY_POLL_MS = 1_000;
 /** Other users' rehearsals and the next scheduled run do not show in the app's stream. */

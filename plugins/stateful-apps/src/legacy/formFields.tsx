@@ -9,7 +9,7 @@ import {
   planSchema,
   validateBackup,
   validateConsent,
-} from '../features/scaffolder/recovery/definitions';
+} from '../features/operations/forms/definitions';
 import {
   appSchema,
   imageSchema,
@@ -64,12 +64,12 @@ const LazyResolvedImage = lazy(() =>
   })),
 );
 const LazyBackupPicker = lazy(() =>
-  import('../features/scaffolder/recovery/BackupPicker').then(module => ({
+  import('../features/operations/forms/BackupPicker').then(module => ({
     default: module.BackupPicker,
   })),
 );
 const LazyPlanReview = lazy(() =>
-  import('../features/scaffolder/recovery/PlanReview').then(module => ({
+  import('../features/operations/forms/PlanReview').then(module => ({
     default: module.PlanReview,
   })),
 );

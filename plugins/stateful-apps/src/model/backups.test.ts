@@ -1,5 +1,8 @@
-import { backupView } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { readOpenRepair, writeOpenRepair } from '../repair/useOpenRepair';
+import { backupView } from '@stateful-apps/engine/testUtils';
+import {
+  readOpenRepair,
+  writeOpenRepair,
+} from '../features/operations/useOpenRepair';
 import {
   commonPrefix,
   decodeValue,
@@ -8,7 +11,7 @@ import {
   longestGapMs,
   narrowDiff,
   previousBackup,
-} from './model';
+} from './backups';
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();
 

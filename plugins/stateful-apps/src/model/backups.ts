@@ -7,10 +7,10 @@ import {
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
-import { repairQuery } from '../../api/repairQuery';
-import { Tone } from '../../model/appearance';
-import { formatAge } from '../../model/format';
-import { Translate } from '../../translations/Translate';
+import { repairQuery } from '../api/repairQuery';
+import { Translate } from '../translations/Translate';
+import { Tone } from './appearance';
+import { formatAge } from './format';
 
 /** The keys travel in the page's URL and the plan's, and proxies commonly refuse more than 8 KiB. */
 const MAX_QUERY_LENGTH = 4_000;

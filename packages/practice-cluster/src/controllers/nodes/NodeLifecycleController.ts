@@ -1,7 +1,7 @@
 import { timestamps } from '../../clock/timestamps';
+import { EventRecorder } from '../../machinery/EventRecorder';
+import { readyCondition } from '../../machinery/readyCondition';
 import { Clock, KubeObject, ObjectStore } from '../../types';
-import { EventRecorder } from '../EventRecorder';
-import { readyCondition } from '../readyCondition';
 
 const SOURCE = { component: 'node-controller' };
 const PERIOD_MS = 1_000;

@@ -1,6 +1,6 @@
+import { readyCondition } from '../../machinery/readyCondition';
 import { ConsulObserver } from '../../world/testing/ConsulObserver';
 import { TestCluster } from '../../world/testing/TestCluster';
-import { readyCondition } from '../readyCondition';
 
 const SET = 'consul-persistent';
 

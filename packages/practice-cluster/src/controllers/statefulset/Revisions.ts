@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import { matchesSelector } from '../../machinery/matchesSelector';
 import { KubeObject, ObjectStore } from '../../types';
-import { matchesSelector } from '../matchesSelector';
 import { revisionHash } from './revisionHash';
 
 const RESOURCE = 'controllerrevisions';

@@ -1,4 +1,4 @@
-import { EventRecorder } from '../EventRecorder';
+import { EventRecorder } from '../../machinery/EventRecorder';
 import { KubeObject, ObjectStore } from '../../types';
 import { setSpec } from './setSpec';
 

@@ -1,9 +1,9 @@
 import { SeededRandom } from '../../clock/SeededRandom';
+import { isPodReady } from '../../machinery/isPodReady';
+import { readyCondition } from '../../machinery/readyCondition';
 import { KubeObject } from '../../types';
 import { sleeperSet } from '../../world/testing/sleeperSet';
 import { TestCluster } from '../../world/testing/TestCluster';
-import { isPodReady } from '../isPodReady';
-import { readyCondition } from '../readyCondition';
 import { ordinalOf } from './ordinalOf';
 
 const SET = 'sleepers';

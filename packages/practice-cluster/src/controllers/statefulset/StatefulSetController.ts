@@ -1,7 +1,7 @@
+import { EventRecorder } from '../../machinery/EventRecorder';
+import { matchesSelector } from '../../machinery/matchesSelector';
 import { ApiError, Clock, KubeObject, ObjectStore } from '../../types';
-import { EventRecorder } from '../EventRecorder';
 import { keyOf } from '../keyOf';
-import { matchesSelector } from '../matchesSelector';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
 import { newPod } from './newPod';

@@ -1,5 +1,5 @@
-import { isPodReady } from '../isPodReady';
-import { readyCondition } from '../readyCondition';
+import { isPodReady } from '../../machinery/isPodReady';
+import { readyCondition } from '../../machinery/readyCondition';
 import { KubeObject } from '../../types';
 import { ordinalOf } from './ordinalOf';
 import { setSpec } from './setSpec';

@@ -1,5 +1,5 @@
-import { isPodReady } from '../isPodReady';
-import { readyCondition } from '../readyCondition';
+import { isPodReady } from '../../machinery/isPodReady';
+import { readyCondition } from '../../machinery/readyCondition';
 import { KubeObject } from '../../types';
 import { SetFacts } from './planSet';
 import { setSpec } from './setSpec';

@@ -1,7 +1,7 @@
 import { between } from '../../clock/between';
 import { Machine } from '../../kubelets/Machine';
+import { EventRecorder } from '../../machinery/EventRecorder';
 import { Clock, KubeObject, ObjectStore, Random } from '../../types';
-import { EventRecorder } from '../EventRecorder';
 import { keyOf } from '../keyOf';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';

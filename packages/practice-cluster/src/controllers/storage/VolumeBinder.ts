@@ -1,8 +1,8 @@
 import { timestamps } from '../../clock/timestamps';
+import { EventRecorder } from '../../machinery/EventRecorder';
+import { matchesSelector } from '../../machinery/matchesSelector';
 import { Clock, KubeObject, ObjectStore } from '../../types';
-import { EventRecorder } from '../EventRecorder';
 import { keyOf } from '../keyOf';
-import { matchesSelector } from '../matchesSelector';
 import { splitKey } from '../splitKey';
 import { WorkQueue } from '../WorkQueue';
 import { quantity } from './quantity';

@@ -1,6 +1,6 @@
-import { matchesSelector } from '../../controllers/matchesSelector';
-import { isPodReady } from '../../controllers/isPodReady';
-import { readyCondition } from '../../controllers/readyCondition';
+import { isPodReady } from '../../machinery/isPodReady';
+import { matchesSelector } from '../../machinery/matchesSelector';
+import { readyCondition } from '../../machinery/readyCondition';
 import { KubeObject, ObjectStore } from '../../types';
 import { PodIdentity } from '../Command';
 import { DiscoveryError } from './DiscoveryError';

@@ -10,7 +10,7 @@ const { digestRecords } = jest.requireActual(
   join(PLUGINS, 'kubernetes-backend-module-stateful-apps/src/consul/digests'),
 );
 const { compareRecords } = jest.requireActual(
-  join(PLUGINS, 'stateful-apps-backend/src/repair/actions/verify'),
+  join(PLUGINS, 'stateful-apps-backend/src/operations/actions/verify'),
 );
 
 async function linesOf(cluster: TestCluster, pod: string) {

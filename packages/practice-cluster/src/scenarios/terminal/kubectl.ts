@@ -1,9 +1,9 @@
+import { evictPod } from '../../controllers/evictPod';
+import { isPodReady } from '../../machinery/isPodReady';
 import { mergePatch } from '../../machinery/patch/mergePatch';
 import { Command, ProcessContext } from '../../programs/Command';
 import { finish } from '../../programs/finish';
 import { KubeObject, ObjectStore, PodRuntime } from '../../types';
-import { evictPod } from '../../controllers/evictPod';
-import { isPodReady } from '../../controllers/isPodReady';
 import { KubectlWords, readKubectlWords } from './readKubectlWords';
 
 /** What `kubectl` works on. */

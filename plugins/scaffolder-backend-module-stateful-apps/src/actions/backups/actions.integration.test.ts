@@ -1,7 +1,4 @@
-import {
-  backupView,
-  restorePlanView,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { backupView, restorePlanView } from '@stateful-apps/engine/testUtils';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';

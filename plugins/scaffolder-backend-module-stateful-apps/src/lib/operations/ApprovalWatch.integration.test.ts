@@ -1,4 +1,4 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { backendError } from '../../__testUtils__/backendError';
 import { createHealthyHarness } from '../../__testUtils__/createHealthyHarness';
 

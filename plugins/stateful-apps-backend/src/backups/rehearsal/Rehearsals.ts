@@ -8,12 +8,12 @@ import {
 import {
   AppInputs,
   cleanText,
-  completedSet,
-  hasSlot,
   matchesNamespace,
-  SCRATCH_MINUTES,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { hasSlot } from '@stateful-apps/engine/backups';
+import { SCRATCH_MINUTES } from '@stateful-apps/engine/operations';
+import { completedSet } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import { Clock, sleep } from '../../lib/clock';

@@ -4,20 +4,21 @@ import {
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  compareRestored,
   isPullStuck,
-  KnownApp,
   projectObject,
-  rehearsalPod,
-  SCRATCH_DATA_PATH,
-  SnapshotDigest,
-  TemporaryPod,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
+import { compareRestored, SnapshotDigest } from '@stateful-apps/engine/backups';
+import {
+  KnownApp,
+  rehearsalPod,
+  SCRATCH_DATA_PATH,
+  TemporaryPod,
+} from '@stateful-apps/engine/operations';
 import { Clock, sleep } from '../../lib/clock';
 import { containerState, PodObject } from '../../pods/podObject';
 import { PodStartContext, PodStartWait } from '../../pods/PodStartWait';

@@ -6,7 +6,7 @@ import {
   expiredBackups,
   isForeignBackup,
   RetentionPolicy,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/backups';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { Clock, isoTime } from '../../lib/clock';

@@ -1,14 +1,14 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Config } from '@backstage/config';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { RetentionPolicy } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
+import { RetentionPolicy } from '@stateful-apps/engine/backups';
 import { Knex } from 'knex';
 import { z } from 'zod';
 import { Clock } from '../../lib/clock';
+import { readCount, requireRules } from '../settings';
 import { LocalBackupStore, readBackupStore } from '../stores/readBackupStore';
 import { BackupRepository } from '../types';
-import { readCount, requireRules } from '../settings';
 import { BackupFiles } from './BackupFiles';
 import { BackupIndex } from './BackupIndex';
 import { DefaultBackupRepository } from './DefaultBackupRepository';

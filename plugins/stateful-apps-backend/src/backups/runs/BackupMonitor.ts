@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../../lib/clock';
-import { AppRecord } from '../../state/AppStore';
+import { AppRecord } from '../../status/AppStore';
 import { Alert, BackupNotifier, NoticeTimers } from './BackupNotifier';
 import { BackupState } from './BackupStates';
 import { BackupStatuses, KnownStatus } from './BackupStatuses';

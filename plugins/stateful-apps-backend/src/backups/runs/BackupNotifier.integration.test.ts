@@ -4,7 +4,7 @@ import { makeView } from '../../__testUtils__/makeView';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { openDatabase } from '../../lib/database/openDatabase';
 import { IncidentRecipients } from '../../notifications/IncidentRecipients';
-import { AppStore } from '../../state/AppStore';
+import { AppStore } from '../../status/AppStore';
 import { BackupNotifier } from './BackupNotifier';
 import { BackupStates, setKeyOf } from './BackupStates';
 

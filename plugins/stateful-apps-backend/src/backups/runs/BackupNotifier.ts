@@ -1,9 +1,7 @@
 import { toError } from '@backstage/errors';
 import { BackupStatus } from '@stateful-apps/backstage-plugin-common';
-import {
-  formatAppName,
-  Notice,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
+import { Notice } from '@stateful-apps/engine/notifications';
 import { Clock, isoTime } from '../../lib/clock';
 import {
   Delivery,
@@ -18,7 +16,7 @@ import {
   notifyOwners,
   Sender,
 } from '../../notifications/notifyOwners';
-import { AppRecord } from '../../state/AppStore';
+import { AppRecord } from '../../status/AppStore';
 import { Schedule } from '../settings';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';
 

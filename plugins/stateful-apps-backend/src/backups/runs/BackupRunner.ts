@@ -4,15 +4,12 @@ import {
   BackupManifest,
   KUBERNETES_ID_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  appUidOf,
-  isDuringLoss,
-  lossBeforeBackup,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
+import { isDuringLoss, lossBeforeBackup } from '@stateful-apps/engine/backups';
 import { randomUUID } from 'node:crypto';
-import { AppLookup } from '../../state/AppLookup';
-import { AppRecord } from '../../state/AppStore';
+import { AppLookup } from '../../status/AppLookup';
+import { AppRecord } from '../../status/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { StoredRun } from './BackupRuns';

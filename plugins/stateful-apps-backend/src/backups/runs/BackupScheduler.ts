@@ -3,10 +3,10 @@ import {
   BackupTrigger,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { nextBackupAttempt } from '@stateful-apps/backstage-plugin-common/internal';
+import { nextBackupAttempt } from '@stateful-apps/engine/backups';
 import { Clock } from '../../lib/clock';
 import { OutageLog } from '../../lib/database/OutageLog';
-import { AppRecord, AppStore } from '../../state/AppStore';
+import { AppRecord, AppStore } from '../../status/AppStore';
 import { BackupMonitor, Reading } from './BackupMonitor';
 import { BackupRuns, StoredRun } from './BackupRuns';
 import { BackupSlots } from './BackupSlots';

@@ -1,8 +1,5 @@
 import { BackupTrigger } from '@stateful-apps/backstage-plugin-common';
-import {
-  hasSlot,
-  SNAPSHOT_SLOTS,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { hasSlot, SNAPSHOT_SLOTS } from '@stateful-apps/engine/backups';
 import { Clock } from '../../lib/clock';
 
 const MAX_PER_CLUSTER = 3;

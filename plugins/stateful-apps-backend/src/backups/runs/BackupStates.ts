@@ -1,7 +1,7 @@
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../../lib/clock';
-import { AppRecord } from '../../state/AppStore';
+import { AppRecord } from '../../status/AppStore';
 
 const TABLE = 'backup_states';
 

@@ -9,7 +9,7 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
-import { BackupLookup } from '../../state/sources';
+import { BackupLookup } from '../../status/sources';
 import { BackupSettings, isActive, scheduleOf, whyDisabled } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from '../volumes/settings';
 

@@ -2,14 +2,11 @@ import {
   BackupManifest,
   BackupStatus,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  appUidOf,
-  backupStatusOf,
-  findMissingData,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
+import { backupStatusOf, findMissingData } from '@stateful-apps/engine/backups';
 import { Clock, isoTime } from '../../lib/clock';
-import { AppRecord } from '../../state/AppStore';
-import { InputsSource } from '../../state/sources';
+import { AppRecord } from '../../status/AppStore';
+import { InputsSource } from '../../status/sources';
 import { BackupSettings, scheduleOf } from '../settings';
 import { BackupRepository } from '../types';
 import { Reading } from './BackupMonitor';

@@ -4,12 +4,12 @@ import {
   BackupTrigger,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { survivingServers } from '@stateful-apps/backstage-plugin-common/internal';
+import { survivingServers } from '@stateful-apps/engine/backups';
 import { Clock, isoTime } from '../../lib/clock';
-import { AppRecord } from '../../state/AppStore';
-import { InputsSource } from '../../state/sources';
-import { Rehearsals } from '../rehearsal/Rehearsals';
 import { nextDueAt } from '../../lib/schedule';
+import { AppRecord } from '../../status/AppStore';
+import { InputsSource } from '../../status/sources';
+import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupSettings, scheduleOf, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
 import { Reading } from './BackupMonitor';

@@ -1,10 +1,8 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  survivingServers,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { survivingServers } from '@stateful-apps/engine/backups';
 import { BackupGateway, OpenSnapshot } from '../../gateway/BackupGatewayClient';
 import {
   isPeerChangeRefusal,
@@ -12,7 +10,7 @@ import {
 } from '../../gateway/snapshotRefusal';
 import { Clock, isoTime, sleep } from '../../lib/clock';
 import { probeTargets } from '../../probe/probeTargets';
-import { AppLookup } from '../../state/AppLookup';
+import { AppLookup } from '../../status/AppLookup';
 
 /** Consul refuses snapshots briefly during an election. */
 const RETRY_DELAYS_MS = [500, 1000, 2000, 4000];

@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../../lib/clock';
-import { AppRecord } from '../../state/AppStore';
+import { AppRecord } from '../../status/AppStore';
 import { BackupRuns, StoredRun } from './BackupRuns';
 import { BackupSlot, BackupSlots } from './BackupSlots';
 import { BackupStates } from './BackupStates';

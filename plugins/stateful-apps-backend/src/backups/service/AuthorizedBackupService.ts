@@ -17,7 +17,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppAuthorizer, AppPermission } from '../../auth/AppAuthorizer';
 import { whyNotGranted } from '../../auth/callers';
-import { AppStore } from '../../state/AppStore';
+import { AppStore } from '../../status/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import {
   BackupCall,

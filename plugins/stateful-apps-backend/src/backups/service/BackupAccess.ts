@@ -12,11 +12,11 @@ import {
 import {
   appUidOf,
   formatAppName,
-  isForeignBackup,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { isForeignBackup } from '@stateful-apps/engine/backups';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { AppOwners } from '../../auth/owners';
-import { AppRecord, AppStore } from '../../state/AppStore';
+import { AppRecord, AppStore } from '../../status/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
 

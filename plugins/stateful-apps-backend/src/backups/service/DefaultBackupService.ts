@@ -16,17 +16,16 @@ import {
 import {
   appUidOf,
   formatAppName,
-  hasSlot,
-  recoveryOffer,
   SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { hasSlot, recoveryOffer } from '@stateful-apps/engine/backups';
 import { callerOf } from '../../auth/callers';
 import { Clock, isoTime } from '../../lib/clock';
 import { TooManyOpenError } from '../../lib/errors';
-import { AppLookup } from '../../state/AppLookup';
-import { AppRecord, AppStore } from '../../state/AppStore';
-import { InputsSource } from '../../state/sources';
+import { AppLookup } from '../../status/AppLookup';
+import { AppRecord, AppStore } from '../../status/AppStore';
+import { InputsSource } from '../../status/sources';
 import { diffSnapshots } from '../diffSnapshots';
 import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupStorage } from '../repository/createBackupStorage';

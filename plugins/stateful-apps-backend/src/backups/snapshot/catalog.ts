@@ -1,4 +1,4 @@
-import { CatalogEntry } from '@stateful-apps/backstage-plugin-common/internal';
+import { CatalogEntry } from '@stateful-apps/engine/backups';
 import { Fields, fieldsOf, text } from './msgpack';
 import { endpointOf, scopeOf, serviceName } from './recordNames';
 

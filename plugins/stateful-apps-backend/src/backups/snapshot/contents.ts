@@ -5,7 +5,7 @@ import {
   RecordDigest,
   SnapshotDigest,
   SnapshotState,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/backups';
 import { isUtf8 } from 'node:buffer';
 import { hash } from 'node:crypto';
 import { readState } from './archive';

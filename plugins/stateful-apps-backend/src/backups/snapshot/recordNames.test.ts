@@ -1,7 +1,5 @@
-import {
-  compareState,
-  findLeftovers,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { compareState } from '@stateful-apps/engine/backups';
+import { findLeftovers } from '@stateful-apps/engine/operations';
 import {
   buildSnapshot,
   nodeRecords,

@@ -1,5 +1,5 @@
-import { NO_SNAPSHOT_CRDS } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/status';
 import { HOUR, MINUTE, ScheduleRig } from './__testUtils__/ScheduleRig';
 import { CLAIMS, Driver, SimulatedApp } from './__testUtils__/SimulatedApp';
 

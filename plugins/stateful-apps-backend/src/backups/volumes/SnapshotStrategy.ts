@@ -1,6 +1,6 @@
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { backupStatusOf } from '@stateful-apps/engine/backups';
 import {
-  AppInputs,
-  backupStatusOf,
   knowsSnapshots,
   outcomeOfSet,
   planScheduledSet,
@@ -8,10 +8,10 @@ import {
   scheduledSets,
   SET_SPACING_MS,
   SetOutcome,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/operations';
 import { Clock, isoTime } from '../../lib/clock';
-import { AppRecord } from '../../state/AppStore';
-import { InputsSource } from '../../state/sources';
+import { AppRecord } from '../../status/AppStore';
+import { InputsSource } from '../../status/sources';
 import { Reading } from '../runs/BackupMonitor';
 import { BackupRuns } from '../runs/BackupRuns';
 import { BackupStrategy, Turn } from '../runs/BackupScheduler';

@@ -7,10 +7,6 @@ import {
 import {
   AppInputs,
   appUidOf,
-  expiredSnapshots,
-  planScheduledSet,
-  scheduledSetName,
-  unusedSnapshots,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -18,9 +14,15 @@ import {
   GatewayErrorReason,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  expiredSnapshots,
+  planScheduledSet,
+  scheduledSetName,
+  unusedSnapshots,
+} from '@stateful-apps/engine/operations';
 import { flushWrites } from '../../pods/flushWrites';
-import { PlanInputs } from '../../state/PlanInputs';
-import { InputsSource } from '../../state/sources';
+import { PlanInputs } from '../../status/PlanInputs';
+import { InputsSource } from '../../status/sources';
 import { FleetWatcher } from '../../watch/types';
 import { StoredRun } from '../runs/BackupRuns';
 import { BackupState, BackupStates } from '../runs/BackupStates';

@@ -1,6 +1,6 @@
 import { Config } from '@backstage/config';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { RetentionTiers } from '@stateful-apps/backstage-plugin-common/internal';
+import { RetentionTiers } from '@stateful-apps/engine/backups';
 import { withConfigProblems } from '../../lib/config';
 import { repairDisabledReason, RepairSettings } from '../../lib/repairSettings';
 import { readCount, readSchedule, requireRules, Schedule } from '../settings';

@@ -2,8 +2,8 @@ import {
   buildApp,
   parseConsulInput,
 } from '@stateful-apps/backstage-plugin-common';
-import { assessPreflight } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { assessPreflight } from '@stateful-apps/engine/create';
 import { FakeCreateGateway } from '../../__testUtils__/FakeCreateGateway';
 import { gatherPreflightFacts } from './gatherPreflightFacts';
 

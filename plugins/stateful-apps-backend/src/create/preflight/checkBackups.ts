@@ -1,6 +1,6 @@
 import { CreateAppRequest } from '@stateful-apps/backstage-plugin-common';
-import { PreflightFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
+import { PreflightFacts } from '@stateful-apps/engine/create';
 import { parseSchedule } from '../../lib/schedule';
 import { CreateSettings } from '../settings';
 import { clusterErrorMessage } from './clusterReads';

@@ -1,14 +1,11 @@
 import { ResourceName } from '@stateful-apps/backstage-plugin-common';
-import {
-  FactsByResource,
-  Known,
-  PreflightFacts,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { FactsByResource } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
   GatewayErrorReason,
 } from '@stateful-apps/backstage-plugin-node';
+import { Known, PreflightFacts } from '@stateful-apps/engine/create';
 import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { WatchedCluster } from '../../watch/types';
 

@@ -13,25 +13,27 @@ import {
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  CatalogFacts,
   isOurs,
-  Known,
-  listNeededObjects,
-  listNeededRights,
   matchesNamespace,
-  NeededRight,
   PodFacts,
-  PreflightFacts,
   projectObject,
-  StandingObject,
-  TriedChange,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  CatalogFacts,
+  Known,
+  listNeededObjects,
+  listNeededRights,
+  NeededRight,
+  PreflightFacts,
+  StandingObject,
+  TriedChange,
+} from '@stateful-apps/engine/create';
 import { readKubeObject } from '../../gateway/kubeObject';
-import { AppStore } from '../../state/AppStore';
+import { AppStore } from '../../status/AppStore';
 import { WatchedCluster } from '../../watch/types';
 import { OwnerFilter } from '../AppCreationService';
 import { CreateSettings, missingAclToken } from '../settings';

@@ -3,12 +3,9 @@ import {
   parseConsulInput,
   parseNginxInput,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  assessPreflight,
-  resolveUpdate,
-  setOf,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { setOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { assessPreflight, resolveUpdate } from '@stateful-apps/engine/create';
 import { FakeCreateGateway } from '../../__testUtils__/FakeCreateGateway';
 import { readCreateSettings } from '../settings';
 import { explainFailure } from '../write/errors';

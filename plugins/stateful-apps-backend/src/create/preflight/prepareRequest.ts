@@ -6,10 +6,18 @@ import {
 import {
   addMetadata,
   AppInputs,
+  defaultsFor,
+  matchesNamespace,
+  pullGitIfAbsent,
+  recordDefaults,
+  recordedDefaults,
+  setOf,
+  withDefaults,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
   appliedOptions,
   changesPods,
   checkCompanyRules,
-  defaultsFor,
   ExistingApp,
   fitManifests,
   fitRequest,
@@ -17,17 +25,11 @@ import {
   keepOmittedOfApp,
   KeptApp,
   markClaims,
-  matchesNamespace,
   PreflightFacts,
-  pullGitIfAbsent,
   readOptions,
-  recordDefaults,
-  recordedDefaults,
-  setOf,
   spareFilledVolumes,
   UNRECORDED_CONSUL_IMAGE,
-  withDefaults,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/create';
 import { readExistingApp } from '../readExistingApp';
 import { readKeptApp } from '../readKeptApp';
 import { CreateSettings } from '../settings';

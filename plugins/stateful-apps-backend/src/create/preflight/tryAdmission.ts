@@ -4,20 +4,22 @@ import {
   KubernetesObject,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  AdmissionFacts,
-  AdmissionResult,
   classifyAdmission,
   isDeniedBy,
-  keepClaimTemplates,
   RawSet,
-  replicaClaimManifests,
   replicaPod,
-  StandingObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  AdmissionFacts,
+  AdmissionResult,
+  keepClaimTemplates,
+  StandingObject,
+} from '@stateful-apps/engine/create';
+import { replicaClaimManifests } from '@stateful-apps/engine/operations';
 import { z } from 'zod';
 import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { desiredObject } from '../write/objects';

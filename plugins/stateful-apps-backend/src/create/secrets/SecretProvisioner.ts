@@ -3,7 +3,6 @@ import {
   SecretNeed,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  diffObject,
   nameObject,
   reloadCommand,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -11,6 +10,7 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { diffObject } from '@stateful-apps/engine/create';
 import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { Clock } from '../../lib/clock';
 import { loadX509 } from '../../lib/lazyLibraries';

@@ -1,10 +1,7 @@
 import { ObjectRef } from '@stateful-apps/backstage-plugin-common';
-import {
-  afterRefusal,
-  fixForPolicy,
-  grantFix,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { afterRefusal, fixForPolicy } from '@stateful-apps/engine/create';
 
 /** Policies and webhooks choose their own status code, so only the message identifies them. */
 const DENIED_BY_POLICY = /denied (the )?request/;

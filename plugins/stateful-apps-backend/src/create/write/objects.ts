@@ -2,14 +2,12 @@ import {
   KubernetesObject,
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  keepClaimTemplates,
-  NOT_PRUNED,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { NOT_PRUNED } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayObjectRef,
   WRITABLE_RESOURCES,
 } from '@stateful-apps/backstage-plugin-node';
+import { keepClaimTemplates } from '@stateful-apps/engine/create';
 import { KubeObject } from '../../gateway/kubeObject';
 
 interface NamedObject {

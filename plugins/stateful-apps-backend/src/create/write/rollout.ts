@@ -9,15 +9,17 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appPagePath,
+  replicasOf,
+  setOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
   correctedPods,
   ExistingApp,
   fitManifests,
   PreflightFacts,
-  replicasOf,
-  setOf,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/create';
 import { Clock, sleep } from '../../lib/clock';
-import { AppStore } from '../../state/AppStore';
+import { AppStore } from '../../status/AppStore';
 import { CreationCall } from '../AppCreationService';
 
 const POLL_MS = 500;

@@ -9,11 +9,11 @@ import {
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  diffObject,
   nameObject,
   SecretObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
+import { diffObject } from '@stateful-apps/engine/create';
 import { Clock } from '../../lib/clock';
 import { placeholderSecret, secretRef } from '../secrets/objects';
 import { SecretProvisioner } from '../secrets/SecretProvisioner';

@@ -2,15 +2,13 @@ import {
   KubernetesObject,
   ObjectChange,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  diffObject,
-  markedSource,
-  nameObject,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { diffObject } from '@stateful-apps/engine/create';
+import { markedSource } from '@stateful-apps/engine/status';
 import { KubeObject, readKubeObject } from '../../gateway/kubeObject';
 import { OutdatedProblem } from './errors';
 import {

@@ -1,7 +1,7 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppRef, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
-import { TimelineChange } from '@stateful-apps/backstage-plugin-common/internal';
-import { openDatabase } from '../lib/database/openDatabase';
+import { TimelineChange } from '@stateful-apps/engine/history';
+import { openDatabase } from '../../lib/database/openDatabase';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelinePosition } from './TimelineStore';
 

@@ -3,18 +3,15 @@ import {
   stringifyAppRef,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  STATUS_MARK,
-  TimelineChange,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { STATUS_MARK, TimelineChange } from '@stateful-apps/engine/history';
 import { Knex } from 'knex';
-import { CommitGroup } from '../lib/database/CommitGroup';
+import { CommitGroup } from '../../lib/database/CommitGroup';
 import {
   appColumns,
   chunkRows,
   KeyBatch,
   readTogether,
-} from '../lib/database/queries';
+} from '../../lib/database/queries';
 import {
   KnownTimeline,
   MAX_ENTRIES,

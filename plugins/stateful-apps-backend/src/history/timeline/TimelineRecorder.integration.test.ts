@@ -1,12 +1,10 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import {
-  AppInputs,
-  assessApp,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { eventually } from '../gateway/__testUtils__/gatewayUtils';
-import { openDatabase } from '../lib/database/openDatabase';
-import { TimelineUpdate } from '../state/sources';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
+import { openDatabase } from '../../lib/database/openDatabase';
+import { TimelineUpdate } from '../../status/sources';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelineRecorder } from './TimelineRecorder';
 import { TimelineStore } from './TimelineStore';

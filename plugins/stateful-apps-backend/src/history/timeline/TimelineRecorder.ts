@@ -6,18 +6,18 @@ import {
   stringifyAppRef,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
-  AppInputs,
   nextTimeline,
   STATUS_MARK,
   TimelineChange,
   TimelineMarks,
   UNKNOWN_SINCE_MARK,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { Clock } from '../lib/clock';
-import { compact } from '../lib/compact';
-import { OutageLog } from '../lib/database/OutageLog';
-import { TimelineUpdate } from '../state/sources';
+} from '@stateful-apps/engine/history';
+import { Clock } from '../../lib/clock';
+import { compact } from '../../lib/compact';
+import { OutageLog } from '../../lib/database/OutageLog';
+import { TimelineUpdate } from '../../status/sources';
 import { TimelineStore } from './TimelineStore';
 
 /** The changed marks with their new values. `undefined` means removed. */

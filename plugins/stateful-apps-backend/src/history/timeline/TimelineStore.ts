@@ -1,8 +1,5 @@
 import { AppRef, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
-import {
-  TimelineChange,
-  TimelineMarks,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { TimelineChange, TimelineMarks } from '@stateful-apps/engine/history';
 
 /** How many entries are kept per app. */
 export const MAX_ENTRIES = 500;

@@ -4,11 +4,11 @@ import {
   TrendRange,
 } from '@stateful-apps/backstage-plugin-common';
 import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
-import { makeView } from '../__testUtils__/makeView';
-import { ManualClock } from '../__testUtils__/ManualClock';
-import { isoTime } from '../lib/clock';
-import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { makeView } from '../../__testUtils__/makeView';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { isoTime } from '../../lib/clock';
+import { openDatabase } from '../../lib/database/openDatabase';
+import { AppStore } from '../../status/AppStore';
 import { TrendRecorder } from './TrendRecorder';
 import { rangeStart, trendsView } from './trendsView';
 import { TrendTable } from './TrendTable';

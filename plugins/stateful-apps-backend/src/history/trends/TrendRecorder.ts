@@ -6,11 +6,11 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
-import { Clock } from '../lib/clock';
-import { OutageLog } from '../lib/database/OutageLog';
-import { chunkRows } from '../lib/database/queries';
-import { AppStore } from '../state/AppStore';
-import { ClusterDirectory } from '../state/sources';
+import { Clock } from '../../lib/clock';
+import { OutageLog } from '../../lib/database/OutageLog';
+import { chunkRows } from '../../lib/database/queries';
+import { AppStore } from '../../status/AppStore';
+import { ClusterDirectory } from '../../status/sources';
 import {
   addState,
   addValue,

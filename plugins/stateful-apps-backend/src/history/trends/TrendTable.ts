@@ -5,9 +5,9 @@ import {
 import { TREND_RANGE_MS } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { Clock } from '../lib/clock';
-import { CommitGroup } from '../lib/database/CommitGroup';
-import { appColumns } from '../lib/database/queries';
+import { Clock } from '../../lib/clock';
+import { CommitGroup } from '../../lib/database/CommitGroup';
+import { appColumns } from '../../lib/database/queries';
 import { emptyHour, hourOf, HourSamples, mergeHour } from './hourSamples';
 
 interface Row extends AppRef {

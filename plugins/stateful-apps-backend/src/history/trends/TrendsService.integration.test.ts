@@ -3,11 +3,11 @@ import {
   mockServices,
   TestDatabases,
 } from '@backstage/backend-test-utils';
-import { makeView } from '../__testUtils__/makeView';
-import { ManualClock } from '../__testUtils__/ManualClock';
-import { BackupRuns } from '../backups/runs/BackupRuns';
-import { openDatabase } from '../lib/database/openDatabase';
-import { AppStore } from '../state/AppStore';
+import { makeView } from '../../__testUtils__/makeView';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { BackupRuns } from '../../backups/runs/BackupRuns';
+import { openDatabase } from '../../lib/database/openDatabase';
+import { AppStore } from '../../status/AppStore';
 import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
 import { TrendRecorder } from './TrendRecorder';
 import { TrendsService } from './TrendsService';

@@ -7,11 +7,11 @@ import {
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
-import { CallAuditor } from '../auth/CallAuditor';
-import { AppAccess } from '../auth/createAppAccess';
-import { Clock } from '../lib/clock';
-import { CallOptions } from '../lib/http';
-import { AppLookup } from '../state/AppLookup';
+import { CallAuditor } from '../../auth/CallAuditor';
+import { AppAccess } from '../../auth/createAppAccess';
+import { Clock } from '../../lib/clock';
+import { CallOptions } from '../../lib/http';
+import { AppLookup } from '../../status/AppLookup';
 import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
 import { TrendRecorder } from './TrendRecorder';
 import { rangeStart, trendsView } from './trendsView';

@@ -3,8 +3,8 @@ import { APP_PATH } from '@stateful-apps/backstage-plugin-common/internal';
 import express from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
-import { jsonRoutes } from '../lib/apiRoutes';
-import { appRefFromPath, readQuery } from '../lib/http';
+import { jsonRoutes } from '../../lib/apiRoutes';
+import { appRefFromPath, readQuery } from '../../lib/http';
 import { TrendsService } from './TrendsService';
 
 const querySchema = z

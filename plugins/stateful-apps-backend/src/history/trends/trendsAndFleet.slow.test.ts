@@ -6,11 +6,11 @@ import {
   compareApps,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import request from 'supertest';
-import { FakeGateway } from '../__testUtils__/FakeGateway';
-import { expectDescribed } from '../__testUtils__/openApi';
-import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
-import { startPlugin } from '../__testUtils__/startPlugin';
-import { eventually } from '../gateway/__testUtils__/gatewayUtils';
+import { FakeGateway } from '../../__testUtils__/FakeGateway';
+import { expectDescribed } from '../../__testUtils__/openApi';
+import { rawPod, rawStatefulSet } from '../../__testUtils__/rawObjects';
+import { startPlugin } from '../../__testUtils__/startPlugin';
+import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
 
 const APP = '/apps/{cluster}/{namespace}/{name}';
 const WEB = '/apps/one/course/web';

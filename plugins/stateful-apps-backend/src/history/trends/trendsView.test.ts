@@ -5,10 +5,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  assessApp,
   ConsulProbe,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { addState, addValue, emptyHour, hourOf } from './hourSamples';
 import { nextReadings, Readings } from './readings';
 import { trendsView } from './trendsView';

@@ -7,7 +7,7 @@ import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { RestoreSource } from '../../backups/types';
 import { CreatedApps } from '../../create/CreatedApps';
 import { Clock } from '../../lib/clock';
-import { Recreations } from '../../state/Recreations';
+import { Recreations } from '../../status/Recreations';
 import { RepairBackups } from '../backup/RepairBackups';
 import { RepairHold } from '../journal/RepairJournal';
 import { JournalNote } from '../journal/restricted';

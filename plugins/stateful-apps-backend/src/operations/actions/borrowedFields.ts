@@ -2,20 +2,22 @@ import { LABEL_HELD } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_FIELD_MANAGERS,
   ANNOTATION_UPDATE_STRATEGY,
-  awaitsHandBack,
-  BorrowedField,
   isForwardOnly,
   ManagedMeta,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
+  awaitsHandBack,
+  BorrowedField,
   patchOf,
   PatchRequest,
   pauseRolloutsPatch,
-  projectObject,
   recordManagers,
   returnField,
   selectorPatch,
   strategyPatch,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
 import { requireInputs, sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';

@@ -1,12 +1,14 @@
 import {
-  changedSpec,
-  patchOf,
   RESTARTED_AT,
-  returnTemplate,
-  specPatch,
   templateOfRevision,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
+  changedSpec,
+  patchOf,
+  returnTemplate,
+  specPatch,
+} from '@stateful-apps/engine/operations';
 import { sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';

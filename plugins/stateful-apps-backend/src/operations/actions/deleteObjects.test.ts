@@ -1,5 +1,5 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { actionContext } from '../../__testUtils__/actionContext';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
 import { ActionContext } from './ActionContext';

@@ -1,5 +1,5 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairBackups } from '../backup/DatabaseRepairBackups';

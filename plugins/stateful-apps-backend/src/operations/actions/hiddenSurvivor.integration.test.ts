@@ -1,8 +1,5 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
-import {
-  hideServer,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { hideServer, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf, planOf } from '../../__testUtils__/repairPlans';

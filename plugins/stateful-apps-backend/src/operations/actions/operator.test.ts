@@ -1,4 +1,4 @@
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { actionContext } from '../../__testUtils__/actionContext';
 import { transferLeader } from './operator';
 

@@ -1,4 +1,4 @@
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { assertWritesDeclared } from '../../__testUtils__/undeclaredWrites';
 import { performAction } from './perform';
 

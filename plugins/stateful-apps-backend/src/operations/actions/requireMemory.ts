@@ -1,13 +1,13 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
-  ServerMemory,
-  whyMemoryIsShort,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
   GatewayError,
   RepairGateway,
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  ServerMemory,
+  whyMemoryIsShort,
+} from '@stateful-apps/engine/operations';
 import { ActionContext } from './ActionContext';
 
 type Memory =

@@ -2,13 +2,12 @@ import { toError } from '@backstage/errors';
 import {
   AppInputs,
   cleanText,
-  emptyClusterFix,
-  isConsulChart,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairTarget,
   RestoreFacts,
 } from '@stateful-apps/backstage-plugin-node';
+import { emptyClusterFix, isConsulChart } from '@stateful-apps/engine/status';
 import { ActionContext } from './ActionContext';
 import { Caller, requireDataSpace, requireDiskSpace } from './diskSpace';
 import { currentServer } from './servers';

@@ -1,6 +1,6 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf } from '../../__testUtils__/repairPlans';
 

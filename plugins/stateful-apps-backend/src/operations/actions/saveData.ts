@@ -2,12 +2,12 @@ import {
   RepairBackup,
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
-import { defersTokenCheck } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairTarget,
   ServerContent,
 } from '@stateful-apps/backstage-plugin-node';
+import { defersTokenCheck } from '@stateful-apps/engine/operations';
 import { isPeerChangeRefusal } from '../../gateway/snapshotRefusal';
 import { runAll } from '../../lib/async';
 import { checkArchive, WrongDataError } from '../backup/archive';

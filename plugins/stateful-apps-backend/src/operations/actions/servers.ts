@@ -7,20 +7,22 @@ import {
 import {
   AppInputs,
   cleanText,
-  completedSet,
   CONSUL_RIGHTS,
-  consulRightsOf,
-  defersTokenCheck,
   isTokenRejection,
   MemberProbe,
   PodFacts,
-  usesAcls,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   NO_TOKEN,
   RepairTarget,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  consulRightsOf,
+  defersTokenCheck,
+  usesAcls,
+} from '@stateful-apps/engine/operations';
+import { completedSet } from '@stateful-apps/engine/status';
 import { ActionContext } from './ActionContext';
 import { UnfinishedError } from './errors';
 

@@ -1,4 +1,4 @@
-import { schedulePatch } from '@stateful-apps/backstage-plugin-common/internal';
+import { schedulePatch } from '@stateful-apps/engine/operations';
 import { sendPatch } from '../volumes/objects';
 import { ActionHandler } from './ActionContext';
 

@@ -1,11 +1,11 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { DetectedApp } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import {
   GatewayError,
   NO_TOKEN,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import {

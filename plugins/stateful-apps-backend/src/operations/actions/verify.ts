@@ -1,5 +1,5 @@
-import { usesAcls } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import { usesAcls } from '@stateful-apps/engine/operations';
 import { randomUUID } from 'node:crypto';
 import { runAll } from '../../lib/async';
 import { ActionContext, ActionHandler } from './ActionContext';

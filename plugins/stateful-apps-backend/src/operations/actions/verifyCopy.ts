@@ -1,6 +1,6 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { podOfAction } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import { podOfAction } from '@stateful-apps/engine/operations';
 import { sleep } from '../../lib/clock';
 import { containerState } from '../../pods/podObject';
 import { PodStartWait } from '../../pods/PodStartWait';

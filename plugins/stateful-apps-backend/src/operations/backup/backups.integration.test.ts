@@ -1,7 +1,7 @@
-import { gzipSync } from 'node:zlib';
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import fc from 'fast-check';
+import { gzipSync } from 'node:zlib';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData, consulSnapshot } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';

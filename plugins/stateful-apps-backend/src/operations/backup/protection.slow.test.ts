@@ -1,6 +1,6 @@
-import { buffer } from 'node:stream/consumers';
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
+import { buffer } from 'node:stream/consumers';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData } from '../../__testUtils__/archives';
 import { ManualClock } from '../../__testUtils__/ManualClock';

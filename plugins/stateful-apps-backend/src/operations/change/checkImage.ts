@@ -1,9 +1,6 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
-import {
-  isPullStuck,
-  podOfAction,
-  readConfigCheck,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { isPullStuck } from '@stateful-apps/backstage-plugin-common/internal';
+import { podOfAction, readConfigCheck } from '@stateful-apps/engine/operations';
 import { readTemplate } from '../../backups/rehearsal/rehearse';
 import { sleep } from '../../lib/clock';
 import { containerState } from '../../pods/podObject';

@@ -1,4 +1,4 @@
-import { completedSet } from '@stateful-apps/backstage-plugin-common/internal';
+import { completedSet } from '@stateful-apps/engine/status';
 import { X509Certificate } from 'node:crypto';
 import { CreatedApps } from '../../create/CreatedApps';
 import { probeTargets } from '../../probe/probeTargets';

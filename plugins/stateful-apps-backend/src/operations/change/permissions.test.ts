@@ -1,7 +1,7 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { ANNOTATION_CREATED_BY } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { CreatedApps } from '../../create/CreatedApps';
 import { readRepairSettings } from '../../lib/repairSettings';
 import { AuthorizedRepairService } from '../AuthorizedRepairService';

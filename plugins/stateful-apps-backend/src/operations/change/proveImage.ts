@@ -1,8 +1,6 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
-import {
-  podOfAction,
-  whyNotVersionStep,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { whyNotVersionStep } from '@stateful-apps/backstage-plugin-common/internal';
+import { podOfAction } from '@stateful-apps/engine/operations';
 import {
   readTemplate,
   restoreInScratchPod,

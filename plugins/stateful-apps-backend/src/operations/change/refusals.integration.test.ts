@@ -1,4 +1,4 @@
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { webcrypto, X509Certificate } from 'node:crypto';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';

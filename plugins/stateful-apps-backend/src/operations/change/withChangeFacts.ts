@@ -2,16 +2,16 @@ import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   ChangeFacts,
-  consulImage,
   findOperation,
   isOurs,
-  missingPages,
   resolveImage,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { missingPages } from '@stateful-apps/engine/create';
+import { consulImage } from '@stateful-apps/engine/operations';
 import { CreatedApps } from '../../create/CreatedApps';
 import { WriteProblem } from '../../create/write/errors';
-import { PlanInputs } from '../../state/PlanInputs';
+import { PlanInputs } from '../../status/PlanInputs';
 
 async function gather(
   apps: CreatedApps,

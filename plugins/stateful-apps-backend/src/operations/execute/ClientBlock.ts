@@ -3,8 +3,8 @@ import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   isForwardOnly,
-  reopenedServices,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { reopenedServices } from '@stateful-apps/engine/operations';
 import { Clock } from '../../lib/clock';
 import { LockLostError } from '../journal/RepairJournal';
 import { FailureTimes, isBackingOff } from './Retries';

@@ -5,11 +5,11 @@ import {
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { TimelineRecorder } from '../../history/timeline/TimelineRecorder';
 import { Clock } from '../../lib/clock';
 import { ViewerTracker } from '../../probe/ViewerTracker';
-import { PlanInputs } from '../../state/PlanInputs';
-import { InputsSource } from '../../state/sources';
-import { TimelineRecorder } from '../../timeline/TimelineRecorder';
+import { PlanInputs } from '../../status/PlanInputs';
+import { InputsSource } from '../../status/sources';
 import { ActionContext } from '../actions/ActionContext';
 import { RepairBackups } from '../backup/RepairBackups';
 import { DryRunner } from '../DryRunner';

@@ -4,7 +4,7 @@ import {
   RepairStepRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { canRun } from '@stateful-apps/backstage-plugin-common/internal';
+import { canRun } from '@stateful-apps/engine/operations';
 import { isoTime, sleep } from '../../lib/clock';
 import { OutageLog } from '../../lib/database/OutageLog';
 import {

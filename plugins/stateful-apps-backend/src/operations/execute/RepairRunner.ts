@@ -7,9 +7,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  describeRepair,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { describeRepair } from '@stateful-apps/engine/history';
 import { isoTime, sleep } from '../../lib/clock';
 import { UnconfirmedError } from '../../lib/errors';
 import { ActionContext } from '../actions/ActionContext';

@@ -2,10 +2,10 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  limitRetries,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { limitRetries } from '@stateful-apps/engine/operations';
 import { Clock } from '../../lib/clock';
 import { isObstacle, isOutcomeUnknown } from '../actions/errors';
 

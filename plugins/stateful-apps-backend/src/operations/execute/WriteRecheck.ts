@@ -1,10 +1,10 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
-  AppInputs,
   isPaced,
   scopeToRecheck,
   whyNotAdmitted,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/operations';
 import { Clock } from '../../lib/clock';
 import { DryRunner } from '../DryRunner';
 

@@ -1,5 +1,5 @@
-import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { nextMove } from '@stateful-apps/engine/operations';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';

@@ -1,7 +1,7 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { lossOfRun } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';

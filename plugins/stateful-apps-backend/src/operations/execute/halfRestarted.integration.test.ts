@@ -1,5 +1,5 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { recoverInPlace } from '../../__testUtils__/repairPlans';
 

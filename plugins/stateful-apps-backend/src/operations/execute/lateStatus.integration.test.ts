@@ -1,4 +1,4 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';

@@ -1,17 +1,17 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { RestoreFacts } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
-import { buildSnapshot, streamOf } from '../../__testUtils__/snapshots';
 import {
   rebuildFrom,
   recoverInPlace,
   RESCUE_POD,
 } from '../../__testUtils__/repairPlans';
+import { buildSnapshot, streamOf } from '../../__testUtils__/snapshots';
 import { checkRestorePath } from '../actions/restorePath';
 import { writeKeys } from '../actions/writeKeys';
 

@@ -1,4 +1,4 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { planOf } from '../../__testUtils__/repairPlans';

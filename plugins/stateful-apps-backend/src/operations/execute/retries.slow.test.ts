@@ -1,6 +1,6 @@
-import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { nextMove } from '@stateful-apps/engine/operations';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { planOf } from '../../__testUtils__/repairPlans';

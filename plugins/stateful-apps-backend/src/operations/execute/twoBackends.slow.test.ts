@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { ChildBackend, ClusterCall } from '../../__testUtils__/ChildBackend';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
 import { openDatabase } from '../../lib/database/openDatabase';

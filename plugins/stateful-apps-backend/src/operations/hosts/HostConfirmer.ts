@@ -13,18 +13,18 @@ import {
   UnconfirmedHost,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  addHostConfirmations,
-  NO_ROOM_TO_CONFIRM,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import {
+  addHostConfirmations,
+  NO_ROOM_TO_CONFIRM,
+} from '@stateful-apps/engine/operations';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { CallAuditor } from '../../auth/CallAuditor';
 import { callerOf } from '../../auth/callers';
 import { RepairSettings } from '../../lib/repairSettings';
-import { AppLookup } from '../../state/AppLookup';
+import { AppLookup } from '../../status/AppLookup';
 import { RepairCall, RepairService } from '../RepairService';
 import { ObjectMeta } from '../volumes/objects';
 import { whyCannotConfirm } from './whyCannotConfirm';

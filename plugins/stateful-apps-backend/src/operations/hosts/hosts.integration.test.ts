@@ -5,9 +5,9 @@ import {
 } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { ANNOTATION_MACHINES_OFF } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import express from 'express';
 import request from 'supertest';
 import { expectDescribed } from '../../__testUtils__/openApi';

@@ -1,9 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
-import {
-  LOST_IDS,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { LOST_IDS, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { openDatabase } from '../../lib/database/openDatabase';
 import { DatabaseRepairJournal } from './DatabaseRepairJournal';

@@ -3,10 +3,8 @@ import {
   RepairRun,
   RestoreChanges,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  Leftovers,
-  withoutNames,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { withoutNames } from '@stateful-apps/engine/backups';
+import { Leftovers } from '@stateful-apps/engine/operations';
 
 /**
  * A note as the journal stores it. Its `text`, and so a run's `why`, reaches

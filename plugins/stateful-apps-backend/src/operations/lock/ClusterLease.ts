@@ -1,14 +1,12 @@
 import { CustomErrorBase } from '@backstage/errors';
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
-import {
-  formatAppName,
-  leaseNameOf,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
   RepairObjectRef,
 } from '@stateful-apps/backstage-plugin-node';
+import { leaseNameOf } from '@stateful-apps/engine/operations';
 import { Clock, sleep } from '../../lib/clock';
 import {
   LockLostError,

@@ -1,19 +1,14 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import {
-  advise,
-  assessApp,
-  forecast,
-  planRecoveries,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { forecast } from '@stateful-apps/engine/forecast';
+import { planRecoveries } from '@stateful-apps/engine/operations';
+import { advise } from '@stateful-apps/engine/recommendations';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { setImmediate } from 'node:timers/promises';
 import { FakeAdmission } from '../../__testUtils__/FakeAdmission';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { AppLookup } from '../../state/AppLookup';
-import { AppStore } from '../../state/AppStore';
+import { AppLookup } from '../../status/AppLookup';
+import { AppStore } from '../../status/AppStore';
 import { DryRunner } from '../DryRunner';
 import { RecoveryChecks } from './RecoveryChecks';
 import { RecoveryResults } from './RecoveryResults';

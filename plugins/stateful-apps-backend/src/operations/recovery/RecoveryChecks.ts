@@ -5,15 +5,13 @@ import {
   RecoveryCheckView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  hasRecovery,
-  lastRecoveryCheck,
-  whyNoRecoveryCheck,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { hasRecovery } from '@stateful-apps/backstage-plugin-common/internal';
+import { whyNoRecoveryCheck } from '@stateful-apps/engine/operations';
+import { lastRecoveryCheck } from '@stateful-apps/engine/status';
 import { Clock, isoTime, sleep } from '../../lib/clock';
 import { repairDisabledReason, RepairSettings } from '../../lib/repairSettings';
-import { AppLookup } from '../../state/AppLookup';
-import { AppRecord, AppStore } from '../../state/AppStore';
+import { AppLookup } from '../../status/AppLookup';
+import { AppRecord, AppStore } from '../../status/AppStore';
 import { checkRecovery, RecoveryTools } from './checkRecovery';
 import { RecoveryResults } from './RecoveryResults';
 

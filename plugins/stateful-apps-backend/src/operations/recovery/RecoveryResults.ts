@@ -4,7 +4,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { hasRecovery } from '@stateful-apps/backstage-plugin-common/internal';
-import { AppStore } from '../../state/AppStore';
+import { AppStore } from '../../status/AppStore';
 
 /** The last recovery check of each app on this backend replica. */
 export class RecoveryResults {

@@ -1,21 +1,23 @@
 import { toError } from '@backstage/errors';
 import { RecoveryCheck } from '@stateful-apps/backstage-plugin-common';
 import {
-  advise,
   AppInputs,
   classifyAdmission,
   isAdmissionOutage,
-  judgeRecoveries,
-  planRecoveries,
-  RecoveryPlan,
-  RecoveryTrial,
-  usesAcls,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
-import { PlanInputs } from '../../state/PlanInputs';
+import {
+  judgeRecoveries,
+  planRecoveries,
+  RecoveryPlan,
+  RecoveryTrial,
+  usesAcls,
+} from '@stateful-apps/engine/operations';
+import { advise } from '@stateful-apps/engine/recommendations';
+import { PlanInputs } from '../../status/PlanInputs';
 import {
   GROW_VOLUME,
   readDiskSpace,

@@ -1,6 +1,6 @@
-import { planRestore } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { planRestore } from '@stateful-apps/engine/operations';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { buildSnapshot, streamOf } from '../../__testUtils__/snapshots';
 import { RestorePathCheck } from './RestorePathCheck';
 

@@ -1,10 +1,10 @@
 import { BackupView, RepairPlan } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import {
-  AppInputs,
   planWithoutSteps,
   showPodsCommand,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
 import { once } from 'node:events';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';

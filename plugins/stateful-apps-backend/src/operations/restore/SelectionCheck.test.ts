@@ -1,5 +1,5 @@
-import { planRestore } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRestore } from '@stateful-apps/engine/operations';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import {
   buildSnapshot,
   keyRecord,

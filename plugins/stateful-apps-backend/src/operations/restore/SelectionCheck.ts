@@ -4,10 +4,8 @@ import {
   KeySelection,
   RepairPlan,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  planWithoutSteps,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planWithoutSteps } from '@stateful-apps/engine/operations';
 import { once } from 'node:events';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';

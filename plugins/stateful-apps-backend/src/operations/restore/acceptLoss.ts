@@ -1,8 +1,6 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '@stateful-apps/backstage-plugin-common';
-import {
-  acceptedLossPatch,
-  lacksLostData,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { lacksLostData } from '@stateful-apps/engine/backups';
+import { acceptedLossPatch } from '@stateful-apps/engine/operations';
 import { isoTime, sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';

@@ -4,14 +4,12 @@ import {
   KeySelection,
   RepairNote,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  SnapshotState,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairTarget,
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
+import { SnapshotState } from '@stateful-apps/engine/backups';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';
 import { ActionContext } from '../actions/ActionContext';

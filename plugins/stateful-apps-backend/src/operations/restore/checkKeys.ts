@@ -3,12 +3,14 @@ import {
   RestoreChanges,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  compareState,
   KeyLimits,
-  recordChanges,
-  SnapshotState,
   whyNotWritable,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  compareState,
+  changes as recordChanges,
+  SnapshotState,
+} from '@stateful-apps/engine/backups';
 import chunk from 'lodash/chunk';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { ActionContext } from '../actions/ActionContext';

@@ -3,7 +3,7 @@ import {
   ClientAgent,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { CatalogEntry } from '@stateful-apps/backstage-plugin-common/internal';
+import { CatalogEntry } from '@stateful-apps/engine/backups';
 import chunk from 'lodash/chunk';
 import { isIP, isIPv6 } from 'node:net';
 import { ActionContext } from '../actions/ActionContext';

@@ -4,13 +4,13 @@ import {
   RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import {
-  AppInputs,
   memoryToRestore,
   planRestore,
   withMemoryCheck,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
 import { isDeepStrictEqual } from 'node:util';
 import { readMemory } from '../actions/requireMemory';
 import { currentServers } from '../actions/servers';

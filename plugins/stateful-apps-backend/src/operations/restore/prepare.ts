@@ -2,7 +2,7 @@ import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   memoryToRestore,
   memoryToWrite,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/operations';
 import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';

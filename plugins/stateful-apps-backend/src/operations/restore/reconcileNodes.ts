@@ -1,13 +1,13 @@
 import { ClientAgent } from '@stateful-apps/backstage-plugin-common';
+import { NodesAndMembers } from '@stateful-apps/backstage-plugin-common/internal';
+import { CatalogEntry } from '@stateful-apps/engine/backups';
 import {
-  CatalogEntry,
   DeadNode,
   findDeadNodes,
   isSameGossipPool,
   isServed,
   Leftovers,
-  NodesAndMembers,
-} from '@stateful-apps/backstage-plugin-common/internal';
+} from '@stateful-apps/engine/operations';
 import chunk from 'lodash/chunk';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';

@@ -1,9 +1,9 @@
 import { RepairNote } from '@stateful-apps/backstage-plugin-common';
 import {
   cleanText,
-  Leftovers,
   listSome,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { Leftovers } from '@stateful-apps/engine/operations';
 import { hash } from 'node:crypto';
 import { ActionContext } from '../actions/ActionContext';
 import { notesOf } from '../journal/restricted';

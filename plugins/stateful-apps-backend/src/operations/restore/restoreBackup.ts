@@ -1,9 +1,9 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { compareState } from '@stateful-apps/engine/backups';
 import {
-  compareState,
   findLeftovers,
   oomKilledSince,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
 import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';

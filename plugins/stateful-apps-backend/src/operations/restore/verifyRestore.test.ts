@@ -1,5 +1,5 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import {
   buildSnapshot,

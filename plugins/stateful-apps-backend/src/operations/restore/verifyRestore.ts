@@ -1,7 +1,7 @@
 import { InputError } from '@backstage/errors';
 import { KeySelection } from '@stateful-apps/backstage-plugin-common';
-import { compareRestored } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
+import { compareRestored } from '@stateful-apps/engine/backups';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';
 import {

@@ -1,14 +1,16 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  assessWithClock,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
   nextMove,
   planRepair,
-  projectObject,
   withOperation,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
+import { assessWithClock } from '@stateful-apps/engine/status';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';
 import { ManualClock } from '../../__testUtils__/ManualClock';

@@ -1,11 +1,11 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import {
   claimForVolume,
   NewClaim,
   VolumeChange,
   volumePatch,
   VolumeSpec,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
 import { ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/pods';
 import {

@@ -1,9 +1,11 @@
 import {
   ANNOTATION_PREPARED_FOR,
-  expansionPatch,
-  preparedClaim,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  expansionPatch,
+  preparedClaim,
+} from '@stateful-apps/engine/operations';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';

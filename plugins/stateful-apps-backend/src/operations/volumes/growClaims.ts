@@ -1,9 +1,9 @@
 import {
-  expansionPatch,
   parseQuantity,
   stepOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { expansionPatch } from '@stateful-apps/engine/operations';
 import { sleep } from '../../lib/clock';
 import { UnconfirmedError } from '../../lib/errors';
 import { ActionHandler } from '../actions/ActionContext';

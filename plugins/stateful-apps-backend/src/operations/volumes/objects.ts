@@ -1,11 +1,9 @@
-import {
-  AppInputs,
-  PatchRequest,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairObjectRef,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
+import { PatchRequest } from '@stateful-apps/engine/operations';
 import { UnconfirmedError } from '../../lib/errors';
 import { ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/pods';

@@ -2,11 +2,10 @@ import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_RECREATION,
   isQuotaExceeded,
-  patchOf,
-  recreatedManifest,
   SetManifest,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { patchOf, recreatedManifest } from '@stateful-apps/engine/operations';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { sleep } from '../../lib/clock';

@@ -1,4 +1,4 @@
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 
 jest.setTimeout(60_000);

@@ -1,14 +1,11 @@
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import {
-  assessWithClock,
   nextMove,
   planRepair,
   withOperation,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
+import { assessWithClock } from '@stateful-apps/engine/status';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { FakeStorage } from '../../__testUtils__/FakeStorage';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';

@@ -6,17 +6,17 @@ import {
   appUidOf,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { AppOwners, OwnedApp } from '../../auth/owners';
 import { openDatabase } from '../../lib/database/openDatabase';
+import { AppStore } from '../../status/AppStore';
+import { Recreations } from '../../status/Recreations';
+import { SetOrigins } from '../../status/SetOrigins';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
-import { AppStore } from '../../state/AppStore';
-import { Recreations } from '../../state/Recreations';
-import { SetOrigins } from '../../state/SetOrigins';
 
 const inputs = quorumLostInputs();
 const { ref, statefulSet: first } = inputs;

@@ -2,14 +2,16 @@ import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   BINDING_ONLY,
   isForwardOnly,
+  podsOfSwap,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
   NewClaim,
   patchOf,
   PatchRequest,
-  podsOfSwap,
   restoredMetadata,
   wakePatch,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+} from '@stateful-apps/engine/operations';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isObstacle, isOutcomeUnknown } from '../actions/errors';
 import { deleteIfExists } from '../actions/pods';

@@ -3,9 +3,9 @@ import {
   PodFacts,
   projectObject,
   SNAPSHOT_KEYS,
-  withAppResources,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { withAppResources } from '@stateful-apps/engine/operations';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/errors';
 import { deleteIfExists } from '../actions/pods';

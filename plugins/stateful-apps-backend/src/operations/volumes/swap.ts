@@ -1,9 +1,7 @@
 import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
-  describeStopping,
   exceedsGraceLimit,
-  finalizersPatch,
   handOverOrder,
   needsFinalizer,
   podsOfSwap,
@@ -11,6 +9,8 @@ import {
   SNAPSHOT_KEYS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { finalizersPatch } from '@stateful-apps/engine/operations';
+import { describeStopping } from '@stateful-apps/engine/status';
 import { isoTime } from '../../lib/clock';
 import { PodObject } from '../../pods/podObject';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';

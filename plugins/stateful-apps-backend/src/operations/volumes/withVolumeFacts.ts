@@ -13,7 +13,7 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { PlanInputs } from '../../state/PlanInputs';
+import { PlanInputs } from '../../status/PlanInputs';
 import { listClaimUsers } from '../../watch/listClaimUsers';
 import { claimStem } from '../../watch/store/StoreIndexes';
 import { ClusterStore, FleetWatcher } from '../../watch/types';

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { BACKUP_KEY } from '../../__testUtils__/startChain';
 import { openDatabase } from '../../lib/database/openDatabase';
-import { DatabaseRepairBackups } from '../../repair/backup/DatabaseRepairBackups';
+import { DatabaseRepairBackups } from '../../operations/backup/DatabaseRepairBackups';
 import { ReleasedDriver, Strategy } from './ReleasedDriver';
 
 const MIGRATIONS = join(__dirname, '../../../migrations');

@@ -1,18 +1,15 @@
 // Writes format-4-operations.json. Runs on the released code: see ../__fixtures__/README.md.
+import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { startExecutor } from '../../__testUtils__/startExecutor';
-import { DatabaseRepairJournal } from '../../repair/journal/DatabaseRepairJournal';
+import { DatabaseRepairJournal } from '../../operations/journal/DatabaseRepairJournal';
 import { nodeIdsOf, PROBE_MARKER, uidsOf } from './operations';
 import { dumpTables } from './snapshot';
 

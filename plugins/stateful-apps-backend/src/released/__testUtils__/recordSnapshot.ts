@@ -1,7 +1,4 @@
 // Writes format-6.json. Runs on the released code: see ../__fixtures__/README.md.
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
@@ -12,14 +9,17 @@ import {
   loadFixture,
   memberInputs,
   withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/testUtils';
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
-import { DatabaseHistoryStore } from '../../history/DatabaseHistoryStore';
-import { HistoryRecorder } from '../../history/HistoryRecorder';
 import { IncidentRecipients } from '../../notifications/IncidentRecipients';
-import { Recreations } from '../../state/Recreations';
+import { DatabaseHistoryStore } from '../../records/DatabaseHistoryStore';
+import { HistoryRecorder } from '../../records/HistoryRecorder';
+import { Recreations } from '../../status/Recreations';
 import {
   dumpTables,
   identifiersOf,

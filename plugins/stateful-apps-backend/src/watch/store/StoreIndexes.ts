@@ -12,12 +12,12 @@ import {
   PodFacts,
   PodVolumeFacts,
   ServiceFacts,
-  setNameOfClaim,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { setNameOfClaim } from '@stateful-apps/engine/status';
 import { claimPrefixesOf, objectKey } from './keys';
 import { LabelIndex } from './LabelIndex';
 import { Index } from './ObjectIndex';

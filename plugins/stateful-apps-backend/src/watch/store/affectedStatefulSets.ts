@@ -2,14 +2,13 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   copiedAppOf,
   FactsByResource,
-  maySelect,
   NodeFacts,
   originOfClaim,
   parseAsideClaim,
   PodFacts,
-  setNameOfClaim,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { maySelect, setNameOfClaim } from '@stateful-apps/engine/status';
 import { DefaultClusterStore } from './DefaultClusterStore';
 import { objectKey } from './keys';
 import { claimStem } from './StoreIndexes';

@@ -1,8 +1,8 @@
 import {
-  checkPodOf,
   copyPodName,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { checkPodOf } from '@stateful-apps/engine/operations';
 
 /** The rescue pod and the scratch pod that an operation can create. */
 export function temporaryPodNames(set: StatefulSetFacts): string[] {

@@ -1,5 +1,5 @@
 import { asRecord } from '../../lib/json';
-import { ConsulOptions } from '../../model/appOptions';
+import { ConsulOptions } from '../../model';
 import { agentFields } from '../input/companyFields';
 
 type AgentOptions = Pick<ConsulOptions, 'datacenter' | 'extraConfig'>;

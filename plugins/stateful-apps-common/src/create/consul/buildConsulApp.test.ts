@@ -1,4 +1,4 @@
-import { loadManifest } from '../../__fixtures__/loadManifest';
+import { loadManifest } from '@stateful-apps/engine/testUtils';
 import { detectApp } from '../../kubernetes/detect/detectApp';
 import { ConsulOptions } from '../../model';
 import { parseConsulInput } from '../input/parse';

@@ -4,7 +4,7 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   LABEL_GOSSIP_KEY,
 } from '../../annotations';
-import { secondsToVoteAfter } from '../../forecast/typicalDurations';
+import { secondsToVoteAfter } from '../../members/consul/durations';
 import { delayProbe, voterProbe } from '../../members/consul/voterProbe';
 import { ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';

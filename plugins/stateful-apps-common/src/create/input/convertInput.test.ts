@@ -1,6 +1,6 @@
+import { fitManifests, resolveUpdate } from '@stateful-apps/engine/create';
 import { defaultsFor } from '../companyDefaults';
-import { fitManifests, setOf } from '../existing/fitToApp';
-import { resolveUpdate } from '../existing/resolveUpdate';
+import { setOf } from '../manifests';
 import { convertSettings } from './convertInput';
 import { parseConsulInput } from './parse';
 

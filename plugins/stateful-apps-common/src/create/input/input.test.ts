@@ -1,5 +1,5 @@
+import { createCases } from '@stateful-apps/engine/testUtils';
 import { ConsulOptions } from '../../model';
-import { createCases } from '../__testUtils__';
 import {
   parseConsulInput,
   parseCreateAppRequest,

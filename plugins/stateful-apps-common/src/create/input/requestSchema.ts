@@ -1,7 +1,7 @@
 import { z } from 'zod/v3';
-import { LEAVE_SECONDS } from '../../assess/consul/leave';
 import { parseBackupSchedule } from '../../backups/schedule';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
+import { LEAVE_SECONDS } from '../../members/consul/durations';
 import {
   AppRef,
   ConsulOptions,

@@ -3,10 +3,10 @@ import {
   EntityDescription,
   HtmlOptions,
   PersistenceOptions,
+  PodOptions,
   PodSecurity,
   ResourceOptions,
 } from '../../model';
-import { PodOptions } from '../../model/appOptions';
 
 /** PVC options in which only `type` is required. */
 export type ClaimInput = { type: 'claim' } & Partial<

@@ -1,3 +1,4 @@
+import { fitManifests } from '@stateful-apps/engine/create';
 import { execFileSync, spawnSync } from 'child_process';
 import {
   mkdirSync,
@@ -9,8 +10,8 @@ import {
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { NginxOptions } from '../../model';
-import { fitManifests, setOf } from '../existing/fitToApp';
 import { parseNginxInput } from '../input/parse';
+import { setOf } from '../manifests';
 import { generatePage, pagesOf } from './pages';
 
 const hasLfs = !spawnSync('git-lfs', ['version']).error;

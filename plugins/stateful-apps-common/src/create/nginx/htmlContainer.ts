@@ -6,7 +6,7 @@ import {
   NginxOptions,
   ResourceOptions,
 } from '../../model';
-import type { SetObject } from '../existing/readOptions';
+import type { SetObject } from '../manifests';
 import { generatePage } from './pages';
 
 const OFFSET = 0xcbf29ce484222325n;

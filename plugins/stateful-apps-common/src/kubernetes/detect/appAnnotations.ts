@@ -9,7 +9,6 @@ import {
 } from '../../annotations';
 import { asRecord } from '../../lib/json';
 import { cleanText, splitNames } from '../../lib/text';
-import { isWebPath } from '../../members/web';
 import {
   AppKindName,
   DetectedApp,
@@ -17,6 +16,7 @@ import {
   WorkloadTraits,
 } from '../../model';
 import { TemplateContainer } from './templateContainer';
+import { isWebPath } from './web';
 
 const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 const TLS_PORTS = new Set([443, 8443, 8501]);

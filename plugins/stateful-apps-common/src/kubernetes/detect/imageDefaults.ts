@@ -1,7 +1,7 @@
 import { ANNOTATION_REPLICATION } from '../../annotations';
 import { matchesPattern } from '../../input/namespaces';
 import { asRecord } from '../../lib/json';
-import { ImageDefaults } from '../../model/workload';
+import { ImageDefaults } from '../../model';
 import { AppAnnotations } from './appAnnotations';
 
 /** Reads `statefulApps.images`. Throws if an entry is invalid. */

@@ -1,4 +1,4 @@
-import { loadManifest } from '../../__fixtures__/loadManifest';
+import { loadManifest } from '@stateful-apps/engine/testUtils';
 import { DetectedApp } from '../../model';
 import { projectObject } from '../projectObject';
 import { detectApp } from './detectApp';

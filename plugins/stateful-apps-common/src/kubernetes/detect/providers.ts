@@ -1,8 +1,8 @@
 import { asFlag, asName, asRecord, asText } from '../../lib/json';
-import { isWebPath } from '../../members/web';
 import { AppEndpoint, DetectedApp, MemberTarget } from '../../model';
 import { readTemplateContainers } from './readTemplateContainers';
 import { TemplateContainer } from './templateContainer';
+import { isWebPath } from './web';
 
 /** The part of a member health provider that recognizes its app. @public */
 export interface MemberDetector {

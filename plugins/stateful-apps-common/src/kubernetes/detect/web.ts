@@ -1,4 +1,3 @@
-import { isWebPath } from '../../members/web';
 import { DetectedApp, DetectedSetting } from '../../model';
 import { AppDetector, baseName, TemplateContainer } from './templateContainer';
 
@@ -117,3 +116,17 @@ export const webDetector: AppDetector = {
       : undefined;
   },
 };
+
+const PATH = /^\/[\w.~/-]{0,255}$/;
+
+/**
+ * Whether a path may be requested from a web server. The path is appended to
+ * the pod's proxy URL, so it must not be able to leave that URL.
+ */
+export function isWebPath(path: string): boolean {
+  return (
+    PATH.test(path) &&
+    !path.includes('//') &&
+    path.split('/').every(segment => segment !== '.' && segment !== '..')
+  );
+}

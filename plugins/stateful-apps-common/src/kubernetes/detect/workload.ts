@@ -3,8 +3,7 @@ import {
   ANNOTATION_REPLICATION,
 } from '../../annotations';
 import { asList, asName, asRecord } from '../../lib/json';
-import { WorkloadTraits } from '../../model';
-import { ImageDefaults } from '../../model/workload';
+import { ImageDefaults, WorkloadTraits } from '../../model';
 import { AppAnnotations } from './appAnnotations';
 import { describeImage } from './describeImage';
 import { defaultsFor, repositoryOf } from './imageDefaults';

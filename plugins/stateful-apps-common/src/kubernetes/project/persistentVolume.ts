@@ -1,6 +1,9 @@
 import { asList, asName, asRecord } from '../../lib/json';
-import { LabelRequirement, PersistentVolumeFacts } from '../../model';
-import { NodeRequirement } from '../../model/scheduling';
+import {
+  LabelRequirement,
+  NodeRequirement,
+  PersistentVolumeFacts,
+} from '../../model';
 import { projectTerm } from '../nodeTerms';
 import { isNetworkDisk, projectSingleCopy } from '../storageDrivers';
 import { projectMeta, projectSelector } from './metadata';

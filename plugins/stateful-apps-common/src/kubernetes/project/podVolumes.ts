@@ -1,5 +1,9 @@
 import { asList, asName, asRecord, asText } from '../../lib/json';
-import { PodVolumeFacts, VolumeMountFacts } from '../../model';
+import {
+  PodVolumeFacts,
+  StatefulSetFacts,
+  VolumeMountFacts,
+} from '../../model';
 
 const POD_FIELDS = ['metadata.uid', 'status.podIP', 'status.podIPs'];
 const NODE_FIELDS = ['spec.nodeName', 'status.hostIP', 'status.hostIPs'];
@@ -89,4 +93,19 @@ export function projectVolumes(
     volumes.push(facts);
   }
   return volumes;
+}
+
+/** The volumes that are the same in every pod. A PVC template overrides a volume of its name. */
+export function templateOnly({
+  templateVolumes,
+  claimTemplates,
+}: StatefulSetFacts): PodVolumeFacts[] {
+  return templateVolumes.filter(({ name }) =>
+    claimTemplates.every(it => it.name !== name),
+  );
+}
+
+/** The PVCs that the pod template names. All replicas mount them, and nothing recreates them. @internal */
+export function namedClaims(set: StatefulSetFacts): string[] {
+  return templateOnly(set).flatMap(({ claimName }) => claimName ?? []);
 }

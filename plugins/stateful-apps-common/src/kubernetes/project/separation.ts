@@ -1,7 +1,6 @@
 import { asCount, asList, asName, asRecord } from '../../lib/json';
 import { matchesLabels } from '../../lib/labels';
-import { SchedulingFacts, SeparationFacts } from '../../model';
-import { PlacementFacts } from '../../model/scheduling';
+import { PlacementFacts, SchedulingFacts, SeparationFacts } from '../../model';
 import { projectTerm } from '../nodeTerms';
 import { parseQuantity } from '../parseQuantity';
 import { projectLabels, projectNames, projectSelector } from './metadata';

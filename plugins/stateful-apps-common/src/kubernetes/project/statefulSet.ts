@@ -23,9 +23,9 @@ import {
   ClaimTemplateFacts,
   ControllerRevisionFacts,
   FieldManagers,
+  ImageDefaults,
   StatefulSetFacts,
 } from '../../model';
-import { ImageDefaults } from '../../model/workload';
 import { projectArgoWrites } from '../argoCd';
 import { detectApp } from '../detect/detectApp';
 import { MemberDetector } from '../detect/providers';

@@ -6,13 +6,13 @@ import {
   asTextMap,
   asTimestamp,
 } from '../../lib/json';
+import { isCopyable } from '../../lib/metadataKeys';
 import {
   ClaimFacts,
   ClaimResizeFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from '../../model';
-import { isCopyable } from '../metadataKeys';
 import { parseQuantity } from '../parseQuantity';
 import {
   projectFinalizers,

@@ -36,3 +36,13 @@ export const TYPICAL_DURATIONS = {
 export function secondsToVoteAfter(hasLeft: boolean): number {
   return TYPICAL_DURATIONS[hasLeft ? 'vote' : 'rejoin'][1] + 10;
 }
+
+/** How long before its expiry a certificate is due for renewal. @internal */
+export const RENEWAL_MS = 30 * 86_400_000;
+
+/**
+ * The longest time that a server takes to leave. Consul drains for 5 s
+ * (`leave_drain_time`), then waits up to 5 s to be removed from Raft. The
+ * container was measured to exit 10 to 12 s after the deletion.
+ */
+export const LEAVE_SECONDS = 12;

@@ -51,3 +51,8 @@ export function redactJoinAddress(
     ? `${first} and ${addresses.length - 1} more`
     : first;
 }
+
+/** Whether Consul responded that it does not know a token. `readRejection` decides what that means. @internal */
+export function isTokenRejection(response: string): boolean {
+  return /ACL not found|token does not exist/i.test(response);
+}

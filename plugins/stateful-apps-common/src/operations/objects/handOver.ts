@@ -1,6 +1,5 @@
-import { LABEL_MANAGED_BY, MANAGED_BY } from '../../../annotations';
-import { asRecord } from '../../../lib/json';
-import { Entry, Fields, ManagedMeta, union } from './fieldManagers';
+import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
+import { asRecord } from '../../lib/json';
 
 /** The part of a value that a key of `fieldsV1` names: `f:` a field, and `k:` a list item. */
 function childOf(value: unknown, key: string): unknown {
@@ -59,4 +58,28 @@ export function handOver(
   return managedFields
     .filter(it => it !== own)
     .map(it => (it === source ? { ...it, fieldsV1 } : it));
+}
+
+export type Fields = { [key: string]: Fields | undefined };
+
+/** An entry of `metadata.managedFields`. */
+export interface Entry {
+  manager?: string;
+  operation?: string;
+  subresource?: string;
+  fieldsV1?: Fields;
+}
+
+/** The metadata of an object with a field that an operation borrows. @internal */
+export interface ManagedMeta {
+  uid?: string;
+  resourceVersion?: string;
+  annotations?: Record<string, string>;
+  managedFields?: Entry[];
+}
+
+export function union(a: Fields = {}, b: Fields = {}): Fields {
+  return Object.fromEntries(
+    Object.keys({ ...a, ...b }).map(key => [key, union(a[key], b[key])]),
+  );
 }

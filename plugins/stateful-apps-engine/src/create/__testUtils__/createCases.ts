@@ -1,7 +1,12 @@
-import { CreateAppRequest, EntityDescription } from '../../model';
-import { PodOptions } from '../../model/appOptions';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
-import { ConsulInput, NginxInput } from '../input/types';
+import {
+  ConsulInput,
+  CreateAppRequest,
+  EntityDescription,
+  NginxInput,
+  parseConsulInput,
+  parseNginxInput,
+  PodOptions,
+} from '../../common';
 import { pairwise } from './pairwise';
 
 type Varied<T> = Required<{

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { checkAppName } from '../input/checkNames';
+import { checkAppName } from '../../common';
 import { createCases } from './createCases';
 import { pairwise } from './pairwise';
 

@@ -1,5 +1,9 @@
-import { CreateAppRequest, NodeFacts, StorageClassFacts } from '../../model';
-import { buildApp } from '../buildApp';
+import {
+  buildApp,
+  CreateAppRequest,
+  NodeFacts,
+  StorageClassFacts,
+} from '../../common';
 import { listNeededObjects, listNeededRights } from '../preflight/permissions';
 import { PreflightFacts, StandingObject } from '../preflight/PreflightFacts';
 

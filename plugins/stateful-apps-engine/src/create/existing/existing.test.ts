@@ -1,14 +1,18 @@
-import { CreateAppRequest } from '../../model';
+import {
+  AppManifests,
+  buildApp,
+  checkGitRepository,
+  CreateAppRequest,
+  parseConsulInput,
+  parseNginxInput,
+  setOf,
+} from '../../common';
 import {
   existingObjects,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { buildApp } from '../buildApp';
-import { checkGitRepository } from '../input/checkGit';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
-import { AppManifests } from '../manifests';
 import { assessPreflight } from '../preflight/assessPreflight';
-import { fitManifests, fitRequest, setOf } from './fitToApp';
+import { fitManifests, fitRequest } from './fitToApp';
 import { keepOmittedOfApp } from './keepOmitted';
 import { ExistingApp, readOptions } from './readOptions';
 import { resolveUpdate } from './resolveUpdate';

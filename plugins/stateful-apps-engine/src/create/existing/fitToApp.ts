@@ -1,43 +1,30 @@
-import { ANNOTATION_TASK } from '../../annotations';
-import { parseQuantity } from '../../kubernetes/parseQuantity';
-import { asRecord } from '../../lib/json';
-import {
-  serverCountOf,
-  withServerCount,
-} from '../../members/consul/serverCount';
-import { AppOptions, CreateAppRequest, PersistenceOptions } from '../../model';
-import { keepAddedMetadata } from '../addedMetadata';
-import { buildApp } from '../buildApp';
-import { resolveClaim } from '../buildObjects';
 import {
   ADVERTISE_POD_IP,
+  ANNOTATION_TASK,
+  AppManifests,
+  asRecord,
+  buildApp,
+  CreateAppRequest,
+  DefaultImages,
+  enableGitLfs,
+  isGiven,
   joinByDns,
-  waitsForVote,
-} from '../consul/statefulSet';
-import { DefaultImages, withDefaultImages } from '../defaultImages';
-import { isGiven } from '../input/givenInputs';
-import { keepClaimTemplates } from '../keepClaimTemplates';
-import { AppManifests } from '../manifests';
-import { enableGitLfs, pullGitIfAbsent } from '../nginx/htmlContainer';
-import { typedPage } from '../nginx/pages';
-import { keepMarks } from './keepMarks';
-import {
-  byName,
-  ExistingApp,
-  podSpecOf,
-  readOptions,
+  keepAddedMetadata,
+  parseQuantity,
+  PersistenceOptions,
+  pullGitIfAbsent,
+  resolveClaim,
+  serverCountOf,
   SetObject,
-} from './readOptions';
-
-/** @internal */
-export function setOf({ objects }: AppManifests): SetObject {
-  return objects.find((it): it is SetObject => it.kind === 'StatefulSet')!;
-}
-
-/** @internal */
-export function replicasOf(options: AppOptions): number {
-  return options.kind === 'consul' ? options.servers : options.replicas;
-}
+  setOf,
+  typedPage,
+  waitsForVote,
+  withDefaultImages,
+  withServerCount,
+} from '../../common';
+import { keepClaimTemplates } from '../keepClaimTemplates';
+import { keepMarks } from './keepMarks';
+import { byName, ExistingApp, podSpecOf, readOptions } from './readOptions';
 
 /** JSON that ignores the order of keys and the spelling of quantities, which the API server changes. */
 export function canonical(value: unknown): string | undefined {

@@ -1,6 +1,4 @@
-import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parse';
-import { setOf } from './fitToApp';
+import { buildApp, parseConsulInput, setOf } from '../../common';
 import { resolveUpdate } from './resolveUpdate';
 
 const ref = { cluster: 'a', namespace: 'b', name: 'app' };

@@ -1,6 +1,4 @@
-import { MANAGED_BY } from '../../annotations';
-import { asList, asRecord } from '../../lib/json';
-import { KubernetesObject } from '../manifests';
+import { asList, asRecord, KubernetesObject, MANAGED_BY } from '../../common';
 import { canonical } from './fitToApp';
 
 type Json = Record<string, unknown>;

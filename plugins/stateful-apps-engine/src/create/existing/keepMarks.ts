@@ -1,17 +1,15 @@
 import {
   ANNOTATION_CATALOG_INFO,
   ANNOTATION_CREATED_BY,
+  ANNOTATION_DEFAULTS,
   ANNOTATION_ENTITY,
   ANNOTATION_EXPECTED_OWNER,
   ANNOTATION_OWNER,
+  AppManifests,
   KUBERNETES_ID_ANNOTATION,
   LABEL_ENTITY,
-} from '../../annotations';
-import { AppManifests } from '../manifests';
-import { SetObject } from './readOptions';
-
-/** Keeps the defaults that an app was created with, which need no entry in `allowedSettings`. */
-export const ANNOTATION_DEFAULTS = 'stateful-apps.io/defaults';
+  SetObject,
+} from '../../common';
 
 const MARKS = {
   labels: [KUBERNETES_ID_ANNOTATION],

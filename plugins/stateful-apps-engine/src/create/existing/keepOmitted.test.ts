@@ -1,11 +1,12 @@
-import { createCases } from '../__testUtils__';
 import {
   parseConsulInput,
   parseCreateAppRequest,
   parseNginxInput,
-} from '../input/parse';
-import { overwrittenReplicas } from '../preflight/pages';
-import { fitManifests, fitRequest, setOf } from './fitToApp';
+  setOf,
+} from '../../common';
+import { overwrittenReplicas } from '../../operations/judge/overwrittenPages';
+import { createCases } from '../__testUtils__';
+import { fitManifests, fitRequest } from './fitToApp';
 import { keepOmittedOfApp } from './keepOmitted';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'web' };

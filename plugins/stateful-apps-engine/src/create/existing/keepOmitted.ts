@@ -1,10 +1,13 @@
-import { asRecord } from '../../lib/json';
-import { AppOptions, CreateAppRequest } from '../../model';
-import { resolveConsulOptions } from '../consul/options';
+import {
+  AppOptions,
+  asRecord,
+  CreateAppRequest,
+  pathsOf,
+  resolveConsulOptions,
+  resolveNginxOptions,
+  withoutRemovedPages,
+} from '../../common';
 import { describedEntity } from '../describedEntity';
-import { pathsOf } from '../input/givenInputs';
-import { resolveNginxOptions } from '../nginx/options';
-import { withoutRemovedPages } from '../nginx/pages';
 import { canonical } from './fitToApp';
 import { mergePatch } from './mergePatch';
 import { ExistingApp, readOptions } from './readOptions';

@@ -1,14 +1,18 @@
 import type { PersistentVolumeClaim } from 'kubernetes-types/core/v1';
-import { LABEL_GOSSIP_KEY } from '../../annotations';
-import { NOT_PRUNED } from '../../kubernetes/argoCd';
-import { AppOptions, CreateAppRequest } from '../../model';
-import { fill } from '../addedMetadata';
-import { consulInputSchema, nginxInputSchema } from '../input/inputSchemas';
-import { ConsulInput } from '../input/types';
-import { AppManifests } from '../manifests';
-import { HTML_VOLUMES } from '../nginx/htmlContainer';
-import { POD_OPTIONS } from '../podOptions';
-import { setOf } from './fitToApp';
+import {
+  AppManifests,
+  AppOptions,
+  ConsulInput,
+  consulInputSchema,
+  CreateAppRequest,
+  fill,
+  HTML_VOLUMES,
+  LABEL_GOSSIP_KEY,
+  nginxInputSchema,
+  NOT_PRUNED,
+  POD_OPTIONS,
+  setOf,
+} from '../../common';
 
 /** On a PVC: the settings that its app was created with. They outlive the StatefulSet. */
 const ANNOTATION_CREATED_WITH = 'stateful-apps.io/created-with';

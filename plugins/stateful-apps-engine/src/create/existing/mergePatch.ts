@@ -1,4 +1,4 @@
-import { asRecord } from '../../lib/json';
+import { asRecord } from '../../common';
 
 /** Deeper than any setting, so the validation refuses what is not merged. */
 const MAX_DEPTH = 4;

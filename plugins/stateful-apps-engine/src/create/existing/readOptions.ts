@@ -1,22 +1,25 @@
 import type { PodSpec, ResourceRequirements } from 'kubernetes-types/core/v1';
-import { ANNOTATION_BACKUP_SCHEDULE } from '../../annotations';
 import {
+  ANNOTATION_BACKUP_SCHEDULE,
   AppOptions,
+  ClaimInput,
+  ConsulChoices,
+  generatePage,
+  gossipSecret,
+  KubernetesObject,
+  LABEL_NAME,
+  NginxChoices,
   NginxOptions,
   PodSecurity,
+  readAgentOptions,
+  readPodOptions,
+  resolveClaim,
+  resolveConsulOptions,
+  resolveNginxOptions,
   ResourceOptions,
-} from '../../model';
-import { resolveClaim } from '../buildObjects';
-import { readAgentOptions } from '../consul/agentOptions';
-import { ConsulChoices, resolveConsulOptions } from '../consul/options';
-import { gossipSecret } from '../consul/secrets';
-import { ClaimInput } from '../input/types';
-import { KubernetesObject, LABEL_NAME } from '../manifests';
-import { NginxChoices, resolveNginxOptions } from '../nginx/options';
-import { generatePage, typedPage } from '../nginx/pages';
-import { readPodOptions } from '../podOptions';
-
-export type SetObject = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
+  SetObject,
+  typedPage,
+} from '../../common';
 
 /** An app that this plugin created, as the API server has it. @internal */
 export interface ExistingApp {

@@ -1,28 +1,36 @@
 import { InputError } from '@backstage/errors';
-import { changeThere } from '../../advise/source';
-import { ANNOTATION_ENTITY } from '../../annotations';
-import { markedSource } from '../../assess/source/findSource';
-import { didYouMean } from '../../input/text';
-import { asRecord } from '../../lib/json';
-import { majorityOf } from '../../lib/majority';
-import { shellCommand } from '../../lib/shell';
-import { cleanText } from '../../lib/text';
 import {
+  ANNOTATION_ENTITY,
+  AppManifests,
+  AppOptions,
+  AppRef,
+  asRecord,
+  cleanText,
+  consulInputSchema,
+  convertSettings,
+  CreateAppRequest,
+  DefaultImages,
+  didYouMean,
+  findOptionProblems,
+  generatePage,
+  KubernetesObject,
+  majorityOf,
+  nginxInputSchema,
+  parseWith,
+  POD_OPTIONS,
+  replicasOf,
+  resolveConsulOptions,
+  resolveNginxOptions,
   serverCountOf,
+  SetObject,
+  setOf,
+  shellCommand,
+  withoutRemovedPages,
   withServerCount,
-} from '../../members/consul/serverCount';
-import { AppOptions, AppRef, CreateAppRequest } from '../../model';
-import { resolveConsulOptions } from '../consul/options';
-import { DefaultImages } from '../defaultImages';
+} from '../../common';
+import { changeThere } from '../../status/source/describeSource';
+import { markedSource } from '../../status/source/findSource';
 import { describedEntity } from '../describedEntity';
-import { convertSettings } from '../input/convertInput';
-import { consulInputSchema, nginxInputSchema } from '../input/inputSchemas';
-import { parseWith } from '../input/parse';
-import { findOptionProblems } from '../input/requestSchema';
-import { AppManifests, KubernetesObject } from '../manifests';
-import { resolveNginxOptions } from '../nginx/options';
-import { generatePage, withoutRemovedPages } from '../nginx/pages';
-import { POD_OPTIONS } from '../podOptions';
 import {
   canonical,
   fitManifests,
@@ -30,18 +38,10 @@ import {
   hasEarlierScript,
   keepChecksum,
   keepHistory,
-  replicasOf,
-  setOf,
 } from './fitToApp';
 import { keepEdits } from './keepEdits';
 import { mergePatch } from './mergePatch';
-import {
-  byName,
-  ExistingApp,
-  podSpecOf,
-  readOptions,
-  SetObject,
-} from './readOptions';
+import { byName, ExistingApp, podSpecOf, readOptions } from './readOptions';
 
 type Settings = Record<string, unknown>;
 

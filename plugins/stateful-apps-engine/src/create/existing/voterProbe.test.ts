@@ -1,5 +1,10 @@
-import { buildApp, parseConsulInput, parseNginxInput } from '../../index';
-import { fitManifests, setOf } from './fitToApp';
+import {
+  buildApp,
+  parseConsulInput,
+  parseNginxInput,
+  setOf,
+} from '../../common';
+import { fitManifests } from './fitToApp';
 import { podSpecOf } from './readOptions';
 import { resolveUpdate } from './resolveUpdate';
 

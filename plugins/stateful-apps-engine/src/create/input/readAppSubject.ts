@@ -1,8 +1,11 @@
 import { z } from 'zod/v3';
-import { AppOptions, CreateAppRequest } from '../../model';
-import { fields } from './fields';
-import { parseWith } from './parse';
-import { appRefSchema } from './requestSchema';
+import {
+  AppOptions,
+  appRefSchema,
+  CreateAppRequest,
+  fields,
+  parseWith,
+} from '../../common';
 
 /** Which app a request is about. */
 export type AppSubject = Pick<CreateAppRequest, 'ref' | 'entityRef'> & {

@@ -6,10 +6,10 @@ import {
   NodeFacts,
   ObjectRef,
   PodFacts,
+  PreflightFinding,
   StorageClassFacts,
   Verdict,
-} from '../../model';
-import { PreflightFinding } from '../../model/create';
+} from '../../common';
 import { KeptApp } from '../existing/keptClaims';
 
 /** The objects of one kind, or why they could not be listed. */

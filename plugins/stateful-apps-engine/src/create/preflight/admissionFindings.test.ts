@@ -1,9 +1,8 @@
+import { HTML_VOLUMES, parseNginxInput } from '../../common';
 import {
   existingObjects,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseNginxInput } from '../input/parse';
-import { HTML_VOLUMES } from '../nginx/htmlContainer';
 import { assessPreflight } from './assessPreflight';
 
 const VIOLATION =

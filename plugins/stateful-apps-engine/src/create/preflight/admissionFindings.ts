@@ -1,14 +1,15 @@
 import {
+  AppOptions,
+  grantFix,
+  HTML_VOLUMES,
   isAdmissionOutage,
   isPolicyDenial,
   isQuotaExceeded,
+  isUnprivileged,
   NAME_THE_POLICY,
-} from '../../kubernetes/admission';
-import { AppOptions, PreflightFinding } from '../../model';
-import { grantFix } from '../../setup/grantFix';
-import { isUnprivileged } from '../consul/layout';
-import { replicasOf } from '../existing/fitToApp';
-import { HTML_VOLUMES } from '../nginx/htmlContainer';
+  PreflightFinding,
+  replicasOf,
+} from '../../common';
 import { addsNoPod, schedulesNoPod } from './changes';
 import { statefulSetExists } from './existingObjects';
 import { AdmissionFacts, PreflightFacts } from './PreflightFacts';

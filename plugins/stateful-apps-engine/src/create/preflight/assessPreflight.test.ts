@@ -1,11 +1,15 @@
-import { PreflightCheckName, PreflightFinding } from '../../model';
+import {
+  parseConsulInput,
+  parseNginxInput,
+  PreflightCheckName,
+  PreflightFinding,
+} from '../../common';
 import {
   classFacts,
   existingObjects,
   nodeFacts,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 import { PreflightFacts } from './PreflightFacts';
 

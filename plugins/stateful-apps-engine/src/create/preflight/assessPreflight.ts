@@ -1,4 +1,4 @@
-import { PreflightFinding, PreflightReport } from '../../model';
+import { PreflightFinding, PreflightReport } from '../../common';
 import { admissionFindings } from './admissionFindings';
 import { entityFindings, ownerFindings } from './catalog';
 import { changeFindings, schedulesNoPod } from './changes';

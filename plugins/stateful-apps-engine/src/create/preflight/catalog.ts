@@ -1,5 +1,9 @@
-import { formatAppName, PreflightFinding, tryParseAppId } from '../../model';
-import { ORIGIN_PREFIX } from '../ownership';
+import {
+  formatAppName,
+  ORIGIN_PREFIX,
+  PreflightFinding,
+  tryParseAppId,
+} from '../../common';
 import { statefulSetExists } from './existingObjects';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
 

@@ -1,10 +1,13 @@
-import { PreflightFinding } from '../../model';
+import {
+  parseConsulInput,
+  parseNginxInput,
+  PreflightFinding,
+} from '../../common';
 import {
   existingObjects,
   nodeFacts,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 import { judgedVersion } from './changes';
 import { PreflightFacts } from './PreflightFacts';

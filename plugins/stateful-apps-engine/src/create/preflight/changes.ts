@@ -1,13 +1,19 @@
-import { withPrecautions } from '../../assess/source/adviseRecreation';
-import { whyPauseIsIgnored } from '../../assess/workload';
-import { projectObject } from '../../kubernetes/projectObject';
-import { listNames } from '../../lib/format';
-import { asCount, asRecord } from '../../lib/json';
-import { patchSpecCommand, shellCommand } from '../../lib/shell';
-import { ConsulOptions, PreflightFinding, StatefulSetFacts } from '../../model';
-import { judgeRerun, podsToCorrect } from '../../repair/judge/judgeRerun';
+import {
+  asCount,
+  asRecord,
+  ConsulOptions,
+  isOurs,
+  listNames,
+  patchSpecCommand,
+  PreflightFinding,
+  projectObject,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../common';
+import { judgeRerun, podsToCorrect } from '../../operations/judge/judgeRerun';
+import { withPrecautions } from '../../status/source/adviseRecreation';
+import { whyPauseIsIgnored } from '../../status/workload';
 import { diffObject } from '../diff';
-import { isOurs } from './existingObjects';
 import { pagesLossFinding } from './pages';
 import { PreflightFacts } from './PreflightFacts';
 

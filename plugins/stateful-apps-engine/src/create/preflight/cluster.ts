@@ -1,4 +1,4 @@
-import { PreflightFinding } from '../../model';
+import { PreflightFinding } from '../../common';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'cluster';

@@ -1,12 +1,17 @@
-import { matchesPattern } from '../../input/namespaces';
-import { matchesLabels } from '../../lib/labels';
-import { AppOptions, PodOptions } from '../../model/appOptions';
-import { CreateAppRequest, PreflightFinding } from '../../model/create';
-import { DisruptionBudgetFacts } from '../../model/facts';
-import { ServiceFacts } from '../../model/services';
-import { buildApp } from '../buildApp';
-import { canonical, setOf } from '../existing/fitToApp';
-import { POD_OPTIONS } from '../podOptions';
+import {
+  AppOptions,
+  buildApp,
+  CreateAppRequest,
+  DisruptionBudgetFacts,
+  matchesLabels,
+  matchesPattern,
+  POD_OPTIONS,
+  PodOptions,
+  PreflightFinding,
+  ServiceFacts,
+  setOf,
+} from '../../common';
+import { canonical } from '../existing/fitToApp';
 import { Known } from './PreflightFacts';
 
 type Setting = (typeof POD_OPTIONS)[number];

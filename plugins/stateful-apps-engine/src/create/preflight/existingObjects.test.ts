@@ -1,10 +1,15 @@
-import { PodFacts, PreflightCheckName, PreflightFinding } from '../../model';
+import {
+  parseConsulInput,
+  parseNginxInput,
+  PodFacts,
+  PreflightCheckName,
+  PreflightFinding,
+} from '../../common';
 import {
   existingObjects,
   nodeFacts,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 import { PreflightFacts } from './PreflightFacts';
 

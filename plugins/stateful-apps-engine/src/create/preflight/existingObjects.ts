@@ -1,32 +1,15 @@
 import {
+  asRecord,
+  cleanText,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
-  MANAGED_BY,
-} from '../../annotations';
-import { markedSource } from '../../assess/source/findSource';
-import { asRecord } from '../../lib/json';
-import { cleanText } from '../../lib/text';
-import { ObjectRef, PreflightCheckName, PreflightFinding } from '../../model';
+  nameObject,
+  ObjectRef,
+  PreflightCheckName,
+  PreflightFinding,
+} from '../../common';
+import { markedSource } from '../../status/source/findSource';
 import { PreflightFacts, TriedChange } from './PreflightFacts';
-
-/** Names an object for a message: `Service course/web`. */
-export function nameObject({ kind, namespace, name }: ObjectRef): string {
-  return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
-}
-
-/**
- * Whether this plugin created the object for this app. Other objects with the
- * same name are never changed.
- *
- * @param object - from the API server.
- */
-export function isOurs(object: unknown, app: string): boolean {
-  const metadata = asRecord(asRecord(object)?.metadata);
-  const labels = asRecord(metadata?.labels) ?? {};
-  return (
-    labels[LABEL_MANAGED_BY] === MANAGED_BY && labels[LABEL_INSTANCE] === app
-  );
-}
 
 /**
  * Whether an object is not being deleted. A terminating object does not block a

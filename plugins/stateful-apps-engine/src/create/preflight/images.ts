@@ -1,7 +1,9 @@
-import { PreflightFinding } from '../../model';
-import { DEFAULT_IMAGES } from '../defaultImages';
-import { checkImageReference } from '../input/checkPodSettings';
-import { imagesOf } from '../manifests';
+import {
+  checkImageReference,
+  DEFAULT_IMAGES,
+  imagesOf,
+  PreflightFinding,
+} from '../../common';
 import { statefulSetExists } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 

@@ -1,19 +1,20 @@
-import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../../annotations';
-import { withPrecautions } from '../../assess/source/adviseRecreation';
-import { sizeText } from '../../assess/volumes/wording';
-import { pointsBackAt } from '../../entities/entityLink';
-import { annotateCommand } from '../../kubernetes/annotateCommand';
-import { projectObject } from '../../kubernetes/projectObject';
-import { shellCommand } from '../../lib/shell';
 import {
+  annotateCommand,
+  ANNOTATION_ENTITY,
+  buildApp,
   ClaimTemplateFacts,
   ConsulOptions,
   CreateAppRequest,
+  LABEL_ENTITY,
+  LABEL_NAME,
+  pointsBackAt,
+  projectObject,
+  shellCommand,
+  sizeText,
   StatefulSetFacts,
-} from '../../model';
-import { buildApp } from '../buildApp';
+} from '../../common';
+import { withPrecautions } from '../../status/source/adviseRecreation';
 import { describedEntity } from '../describedEntity';
-import { LABEL_NAME } from '../manifests';
 import { leavesOnShutdown } from './changes';
 
 interface SetProblem {

@@ -1,9 +1,8 @@
+import { buildApp, parseConsulInput } from '../../common';
 import {
   existingObjects,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parse';
 import { leftoverFindings } from './leftovers';
 
 const request = (servers: number) =>

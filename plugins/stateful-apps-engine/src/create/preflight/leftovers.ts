@@ -1,12 +1,11 @@
-import { projectObject } from '../../kubernetes/projectObject';
-import { PreflightFinding } from '../../model';
-import { Ownership, readOwnership } from '../ownership';
 import {
-  isNotTerminating,
   isOurs,
   nameObject,
-  statefulSetExists,
-} from './existingObjects';
+  PreflightFinding,
+  projectObject,
+} from '../../common';
+import { Ownership, readOwnership } from '../ownership';
+import { isNotTerminating, statefulSetExists } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 
 /** Whether the requested app would have the same owner as the object. */

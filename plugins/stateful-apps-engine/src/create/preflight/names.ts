@@ -1,18 +1,23 @@
-import { changeThere, describeSource } from '../../advise/source';
-import { ANNOTATION_TASK } from '../../annotations';
-import { markedSource } from '../../assess/source/findSource';
-import { appPagePath } from '../../entities/paths';
-import { ARGO_MANAGER } from '../../kubernetes/argoCd';
-import { projectObject } from '../../kubernetes/projectObject';
-import { listFirst } from '../../lib/format';
-import { asRecord } from '../../lib/json';
-import { PreflightFinding } from '../../model';
+import {
+  ANNOTATION_TASK,
+  appPagePath,
+  ARGO_MANAGER,
+  asRecord,
+  isOurs,
+  listFirst,
+  nameObject,
+  PreflightFinding,
+  projectObject,
+} from '../../common';
+import {
+  changeThere,
+  describeSource,
+} from '../../status/source/describeSource';
+import { markedSource } from '../../status/source/findSource';
 import {
   afterRefusal,
   foreignFinding,
   isNotTerminating,
-  isOurs,
-  nameObject,
   statefulSetExists,
 } from './existingObjects';
 import { findSetProblems, findSizeWarnings } from './immutableFields';

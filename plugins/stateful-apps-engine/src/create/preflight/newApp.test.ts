@@ -1,12 +1,16 @@
-import { projectObject } from '../../kubernetes/projectObject';
+import {
+  buildApp,
+  parseConsulInput,
+  parseNginxInput,
+  projectObject,
+  setOf,
+} from '../../common';
 import {
   existingObjects,
   nodeFacts,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { buildApp } from '../buildApp';
-import { fitRequest, setOf } from '../existing/fitToApp';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
+import { fitRequest } from '../existing/fitToApp';
 import { assessPreflight } from './assessPreflight';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'shop' };

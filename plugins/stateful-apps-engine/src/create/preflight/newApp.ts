@@ -1,7 +1,10 @@
-import { connectCommand } from '../../lib/connectCommand';
-import { PreflightFinding } from '../../model';
-import { grantFix } from '../../setup/grantFix';
-import { isNotTerminating, isOurs, statefulSetExists } from './existingObjects';
+import {
+  connectCommand,
+  grantFix,
+  isOurs,
+  PreflightFinding,
+} from '../../common';
+import { isNotTerminating, statefulSetExists } from './existingObjects';
 import { requestFindings } from './nodes';
 import { PreflightFacts } from './PreflightFacts';
 

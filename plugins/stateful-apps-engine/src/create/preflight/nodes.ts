@@ -1,8 +1,12 @@
-import { describeOversizedRequest } from '../../assess/placement/oversizedRequest';
-import { admits, placeOf } from '../../assess/placement/placement';
-import { parseQuantity } from '../../kubernetes/parseQuantity';
-import { shellCommand } from '../../lib/shell';
-import { AppOptions, NodeFacts, PreflightFinding } from '../../model';
+import {
+  AppOptions,
+  NodeFacts,
+  parseQuantity,
+  PreflightFinding,
+  shellCommand,
+} from '../../common';
+import { describeOversizedRequest } from '../../status/placement/oversizedRequest';
+import { admits, placeOf } from '../../status/placement/placement';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'nodes';

@@ -1,10 +1,8 @@
-import { PreflightFinding } from '../../model';
+import { buildApp, parseConsulInput, PreflightFinding } from '../../common';
 import {
   existingObjects,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { buildApp } from '../buildApp';
-import { parseConsulInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
 

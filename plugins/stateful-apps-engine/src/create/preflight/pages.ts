@@ -1,39 +1,11 @@
-import { listFirst } from '../../lib/format';
-import { AppOptions, NginxOptions, PreflightFinding } from '../../model';
+import { listFirst, NginxOptions, PreflightFinding } from '../../common';
+import {
+  describeOverwrite,
+  overwrittenReplicas,
+  sourceOf,
+} from '../../operations/judge/overwrittenPages';
 import { statefulSetExists } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
-
-/** Where a replica's pages come from. `undefined` for a generated page. */
-function sourceOf({ html }: NginxOptions, ordinal: number): string | undefined {
-  if (html.source === 'git') return `${html.repository} ${html.ref ?? 'HEAD'}`;
-  return html.source === 'inline' ? html.pages[ordinal] : undefined;
-}
-
-/**
- * The replicas whose files other settings would overwrite.
- *
- * @param filled - The ordinals that have a PVC, including replicas that were scaled away.
- */
-export function overwrittenReplicas(
-  name: string,
-  current: AppOptions,
-  wanted: AppOptions,
-  filled: readonly number[] = [],
-): string[] {
-  if (current.kind !== 'nginx' || wanted.kind !== 'nginx') return [];
-  const running = Array(Math.min(current.replicas, wanted.replicas)).keys();
-  // A removed replica keeps its entry in the ConfigMap, so only a change to or from a repository reaches it.
-  const clones = [current, wanted].some(it => it.html.source === 'git');
-  const returning = filled.filter(it => it < wanted.replicas || clones);
-  return [...new Set([...running, ...returning])]
-    .filter(ordinal => sourceOf(current, ordinal) !== sourceOf(wanted, ordinal))
-    .sort((a, b) => a - b)
-    .map(ordinal => `${name}-${ordinal}`);
-}
-
-export function describeOverwrite(replicas: string[]): string {
-  return `The pages of ${listFirst(replicas)} are overwritten, including any edits on their volumes.`;
-}
 
 /** A loss of pages, which is refused unless the request consents to it. */
 export function pagesLossFinding(

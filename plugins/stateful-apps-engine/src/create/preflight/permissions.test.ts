@@ -1,5 +1,4 @@
-import { buildApp } from '../buildApp';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
+import { buildApp, parseConsulInput, parseNginxInput } from '../../common';
 import { listNeededRights } from './permissions';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };

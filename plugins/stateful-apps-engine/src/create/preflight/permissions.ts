@@ -1,6 +1,9 @@
-import { ObjectRef, PreflightFinding } from '../../model';
-import { grantFix } from '../../setup/grantFix';
-import { AppManifests } from '../manifests';
+import {
+  AppManifests,
+  grantFix,
+  ObjectRef,
+  PreflightFinding,
+} from '../../common';
 import { NeededRight, PreflightFacts } from './PreflightFacts';
 
 /** References to all objects of an app in write order, Secrets first. */

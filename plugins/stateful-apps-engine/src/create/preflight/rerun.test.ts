@@ -1,10 +1,13 @@
-import { ANNOTATION_SOURCE_PAUSED } from '../../annotations';
+import {
+  ANNOTATION_SOURCE_PAUSED,
+  buildApp,
+  parseConsulInput,
+  parseNginxInput,
+} from '../../common';
 import {
   existingObjects,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { buildApp } from '../buildApp';
-import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { admissionFindings } from './admissionFindings';
 import { rerunFindings } from './rerun';
 

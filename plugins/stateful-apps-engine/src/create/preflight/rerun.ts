@@ -1,26 +1,29 @@
-import { describeSource } from '../../advise/source';
-import { isReady } from '../../assess/identityState';
-import { findSource } from '../../assess/source/findSource';
-import { projectObject } from '../../kubernetes/projectObject';
-import { listFirst } from '../../lib/format';
-import { majorityOf } from '../../lib/majority';
 import {
+  AppOptions,
+  findOptionProblems,
+  isGiven,
+  isOurs,
+  isUnprivileged,
+  LABEL_NAME,
+  listFirst,
+  majorityOf,
+  PreflightFinding,
+  projectObject,
+  SetObject,
   versionInTag,
   whyNewLicense,
   whyNotVersionStep,
-} from '../../members/consul/versionStep';
-import { AppOptions, PreflightFinding } from '../../model';
-import { missingPause } from '../../repair/facts/sourcePause';
-import { podsToCorrect } from '../../repair/judge/judgeRerun';
-import { isUnprivileged } from '../consul/layout';
+} from '../../common';
+import { missingPause } from '../../operations/facts/sourcePause';
+import { podsToCorrect } from '../../operations/judge/judgeRerun';
+import { isReady } from '../../status/identityState';
+import { describeSource } from '../../status/source/describeSource';
+import { findSource } from '../../status/source/findSource';
 import { diffObject } from '../diff';
 import { canonical } from '../existing/fitToApp';
-import { readOptions, SetObject } from '../existing/readOptions';
+import { readOptions } from '../existing/readOptions';
 import { minQuorumWarnings } from '../existing/resolveUpdate';
-import { isGiven } from '../input/givenInputs';
-import { findOptionProblems } from '../input/requestSchema';
-import { LABEL_NAME } from '../manifests';
-import { isNotTerminating, isOurs, statefulSetExists } from './existingObjects';
+import { isNotTerminating, statefulSetExists } from './existingObjects';
 import { pagesFindings } from './pages';
 import { PreflightFacts } from './PreflightFacts';
 

@@ -1,11 +1,13 @@
-import { LABEL_GOSSIP_KEY } from '../../annotations';
-import { PreflightFinding } from '../../model';
-import { gossipSecret } from '../consul/secrets';
+import {
+  gossipSecret,
+  isOurs,
+  LABEL_GOSSIP_KEY,
+  nameObject,
+  PreflightFinding,
+} from '../../common';
 import {
   foreignFinding,
   isNotTerminating,
-  isOurs,
-  nameObject,
   statefulSetExists,
 } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';

@@ -1,26 +1,17 @@
-import { parseQuantity } from '../../kubernetes/parseQuantity';
 import {
+  defaultStorageClass,
+  isOurs,
+  parseQuantity,
   PersistenceOptions,
   PreflightFinding,
   StorageClassFacts,
-} from '../../model';
-import { isNotTerminating, isOurs, statefulSetExists } from './existingObjects';
+} from '../../common';
+import { isNotTerminating, statefulSetExists } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'storage';
 
 type Claim = Extract<PersistenceOptions, { type: 'claim' }>;
-
-/** If several StorageClasses are the default, Kubernetes uses the newest. */
-export function defaultStorageClass(
-  classes: StorageClassFacts[],
-): StorageClassFacts | undefined {
-  return classes
-    .filter(({ isDefault }) => isDefault)
-    .sort((a, b) =>
-      (b.creationTimestamp ?? '').localeCompare(a.creationTimestamp ?? ''),
-    )[0];
-}
 
 function describe(found: StorageClassFacts): string {
   const binding =

@@ -1,5 +1,5 @@
-import { AppObjects } from '../../advise/__testUtils__/AppObjects';
-import { AppInputs, StatefulSetFacts } from '../../model';
+import { AppInputs, StatefulSetFacts } from '../../common';
+import { AppObjects } from '../../recommendations/__testUtils__/AppObjects';
 
 /**
  * A recorded state, combined with a manifest's anti-affinity rules and Consul

@@ -1,4 +1,4 @@
-import { TYPICAL_DURATIONS } from '../typicalDurations';
+import { TYPICAL_DURATIONS } from '../../common';
 import { hasQuorum, RaftServer, RaftState } from './raftState';
 
 const [CLEAN_UP] = TYPICAL_DURATIONS.cleanUp;

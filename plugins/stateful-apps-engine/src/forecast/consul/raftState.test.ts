@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { renameNodes } from '../../assess/__testUtils__/renameNodes';
+import { renameNodes } from '../../status/__testUtils__/renameNodes';
 import { createForecastCase } from '../ForecastCase';
 import { currentRaftState } from './raftState';
 

@@ -1,11 +1,11 @@
-import { isReturning } from '../../assess/identityState';
-import { matchesNodeName } from '../../assess/consul/addresses';
-import { ConsulFinding } from '../../assess/consul/assessConsul';
-import { isReadReplica } from '../../assess/consul/outsideServers';
-import { countQuorum, QuorumCount } from '../../assess/consul/quorum';
+import { TYPICAL_DURATIONS } from '../../common';
+import { matchesNodeName } from '../../status/consul/addresses';
+import { ConsulFinding } from '../../status/consul/assessConsul';
+import { isReadReplica } from '../../status/consul/outsideServers';
+import { countQuorum, QuorumCount } from '../../status/consul/quorum';
+import { isReturning } from '../../status/identityState';
 import { ForecastCase, mayCountOn } from '../ForecastCase';
 import { keepsData } from '../replicaFacts';
-import { TYPICAL_DURATIONS } from '../typicalDurations';
 
 /**
  * A simulated Raft server. Times are seconds from the start of the forecast.

@@ -1,4 +1,4 @@
-import { ForecastBlocker } from '../../model';
+import { ForecastBlocker } from '../../common';
 import { isReadyWhenRecovered } from '../replicaFacts';
 import { blockOnDeadNode } from '../simulation/deadNodes';
 import { terminatePods } from '../simulation/endPods';

@@ -1,10 +1,7 @@
-import { assessPatroni } from '../../assess/replication/patroni';
-import {
-  dataVolumesOf,
-  hasUnlocatedData,
-} from '../../assess/volumes/dataSurvival';
-import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
-import { claimSurvival } from '../../assess/volumes/survival';
+import { dataVolumesOf, hasUnlocatedData } from '../../common';
+import { assessPatroni } from '../../status/replication/patroni';
+import { pinnedNodes } from '../../status/volumes/nodeAffinity';
+import { claimSurvival } from '../../status/volumes/survival';
 import { hasNoData } from '../consul/raftState';
 import { describeDataDoubt, keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';

@@ -8,8 +8,7 @@ import {
   NO_PROBE,
 } from '../../__testUtils__/chartApp';
 import { patroniApp } from '../../__testUtils__/patroniApp';
-import { buildApp, parseConsulInput } from '../../index';
-import { projectObject } from '../../kubernetes/projectObject';
+import { buildApp, parseConsulInput, projectObject } from '../../common';
 import { drainOrder } from '../drainOrder';
 import { forecast } from '../forecast';
 

@@ -1,4 +1,4 @@
-import { isReturning } from '../../assess/identityState';
+import { isReturning } from '../../status/identityState';
 import { isOutsideVoter } from '../consul/raftState';
 import { describeFiles, describeReactions } from '../describePods';
 import { mayCountOn } from '../ForecastCase';

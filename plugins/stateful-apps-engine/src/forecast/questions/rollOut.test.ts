@@ -1,6 +1,6 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppObjects } from '../../advise/__testUtils__/AppObjects';
-import { StatefulSetFacts } from '../../model';
+import { StatefulSetFacts } from '../../common';
+import { AppObjects } from '../../recommendations/__testUtils__/AppObjects';
 import { withTemplate } from '../__testUtils__/withTemplate';
 import { forecast } from '../forecast';
 

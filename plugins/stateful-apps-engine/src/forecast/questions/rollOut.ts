@@ -1,14 +1,14 @@
+import { ForecastBlocker } from '../../common';
 import {
   describeReplacedTogether,
   getsNewestTemplate,
   replacedTogether,
-} from '../../assess/rollout/replacement';
+} from '../../status/rollout/replacement';
 import {
   fewestDuringRollout,
   updatesAtOnce,
-} from '../../assess/rollout/rollout';
-import { isUnpaced } from '../../assess/workload';
-import { ForecastBlocker } from '../../model';
+} from '../../status/rollout/rollout';
+import { isUnpaced } from '../../status/workload';
 import { advance } from '../consul/raftEvents';
 import { findPlacement } from '../placement';
 import { isReadyWhenRecovered } from '../replicaFacts';

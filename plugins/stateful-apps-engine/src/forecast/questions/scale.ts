@@ -1,4 +1,4 @@
-import { StatefulSetFacts } from '../../model';
+import { StatefulSetFacts } from '../../common';
 import { loseServers } from '../consul/raftEvents';
 import { keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';

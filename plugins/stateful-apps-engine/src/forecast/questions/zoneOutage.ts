@@ -1,4 +1,4 @@
-import { servingElsewhere } from '../../assess/replication/siblings';
+import { servingElsewhere } from '../../status/replication/siblings';
 import { hasQuorum, isOutsideVoter } from '../consul/raftState';
 import { describeFiles, describeReactions } from '../describePods';
 import { terminatePods } from '../simulation/endPods';

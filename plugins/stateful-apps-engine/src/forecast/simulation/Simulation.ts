@@ -1,16 +1,17 @@
-import { isReturning } from '../../assess/identityState';
-import { assessPatroni } from '../../assess/replication/patroni';
-import {
-  awaitingUpdate,
-  replacesUnavailable,
-} from '../../assess/rollout/replacement';
-import { isDataOpaque } from '../../assess/workload';
 import {
   ForecastBlocker,
   ForecastStep,
   IdentityView,
   StatefulSetFacts,
-} from '../../model';
+  TYPICAL_DURATIONS,
+} from '../../common';
+import { isReturning } from '../../status/identityState';
+import { assessPatroni } from '../../status/replication/patroni';
+import {
+  awaitingUpdate,
+  replacesUnavailable,
+} from '../../status/rollout/replacement';
+import { isDataOpaque } from '../../status/workload';
 import { advance } from '../consul/raftEvents';
 import {
   currentRaftState,
@@ -21,7 +22,6 @@ import {
 import { ForecastCase, mayCountOn } from '../ForecastCase';
 import { describeLostEdits, Tristate } from '../replicaFacts';
 import { SimulatedMembers } from '../SimulatedMembers';
-import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
 
 /**

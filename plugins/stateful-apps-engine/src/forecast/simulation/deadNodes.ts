@@ -1,4 +1,4 @@
-import { ForecastBlocker } from '../../model';
+import { ForecastBlocker } from '../../common';
 import { Simulation } from './Simulation';
 
 /** A pod on a node that is down does not terminate, so it gets no successor. */

@@ -1,10 +1,8 @@
-import { LEAVE_SECONDS } from '../../assess/consul/leave';
-import { UNREADY_IS_REPLACED } from '../../assess/rollout/replacement';
-import { ForecastStep } from '../../model';
+import { ForecastStep, LEAVE_SECONDS, TYPICAL_DURATIONS } from '../../common';
+import { UNREADY_IS_REPLACED } from '../../status/rollout/replacement';
 import { advance, leaveServers, loseServers } from '../consul/raftEvents';
 import { hasQuorum } from '../consul/raftState';
 import { keepsData, leavesGracefully } from '../replicaFacts';
-import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
 import { deadNodeBlocker } from './deadNodes';
 import { Simulation } from './Simulation';

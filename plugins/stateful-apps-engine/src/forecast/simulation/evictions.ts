@@ -1,9 +1,12 @@
-import { hasData, unknownReason } from '../../assess/contextQueries';
-import { whyRoleIsProtected } from '../../assess/replication/roles';
-import { isOperatorBudget } from '../../assess/replication/selectors';
-import { describeFailedCount, permanentLimit } from '../../assess/workload';
-import { matchesLabels } from '../../lib/labels';
-import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
+import {
+  DisruptionBudgetFacts,
+  ForecastBlocker,
+  matchesLabels,
+} from '../../common';
+import { hasData, unknownReason } from '../../status/contextQueries';
+import { whyRoleIsProtected } from '../../status/replication/roles';
+import { isOperatorBudget } from '../../status/replication/selectors';
+import { describeFailedCount, permanentLimit } from '../../status/workload';
 import { findPlacement } from '../placement';
 import { joinNames } from '../wording';
 import { Simulation } from './Simulation';

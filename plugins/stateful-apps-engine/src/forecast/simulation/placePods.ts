@@ -1,5 +1,5 @@
-import { getsNewestTemplate } from '../../assess/rollout/replacement';
-import { ForecastBlocker } from '../../model';
+import { ForecastBlocker } from '../../common';
+import { getsNewestTemplate } from '../../status/rollout/replacement';
 import { findPlacement } from '../placement';
 import { deadNodeBlocker } from './deadNodes';
 import { Simulation } from './Simulation';

@@ -1,15 +1,17 @@
-import { ANNOTATION_LEAVES_ON_STOP } from '../../annotations';
-import { isReadReplica } from '../../assess/consul/outsideServers';
-import { mayReplicate } from '../../assess/replication/description';
-import { servingElsewhere } from '../../assess/replication/siblings';
-import { isDataOpaque } from '../../assess/workload';
-import { IdentityView } from '../../model';
+import {
+  ANNOTATION_LEAVES_ON_STOP,
+  IdentityView,
+  TYPICAL_DURATIONS,
+} from '../../common';
+import { isReadReplica } from '../../status/consul/outsideServers';
+import { identityAt } from '../../status/contextQueries';
+import { mayReplicate } from '../../status/replication/description';
+import { servingElsewhere } from '../../status/replication/siblings';
+import { areVolumesTheData } from '../../status/volumes/volumeViews';
+import { isDataOpaque } from '../../status/workload';
 import { advance, startServers } from '../consul/raftEvents';
 import { hasNoData, hasQuorum, quorumOf } from '../consul/raftState';
-import { identityAt } from '../../assess/contextQueries';
-import { areVolumesTheData } from '../../assess/volumes/volumeViews';
 import { describeDataDoubt, keepsData } from '../replicaFacts';
-import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
 import { placePods } from './placePods';
 import { hasOtherCopy, reportNoReturn, Simulation } from './Simulation';

@@ -1,5 +1,5 @@
-import { evidence } from '../../assess/checks/check';
-import { AppView, MemberView } from '../../model';
+import { AppView, MemberView } from '../../common';
+import { evidence } from '../../status/checks/check';
 import { Observation, Track } from '../Track';
 
 /** A server of the app's cluster, with the replica that runs it. */

@@ -1,4 +1,4 @@
-import { RepairPlan, RepairRun } from '../../model';
+import { RepairPlan, RepairRun } from '../../common';
 
 /** A repair as stored in the journal right after its approval. @public */
 export function approvedRun(

@@ -1,7 +1,7 @@
 import { loadFixture } from '../../__fixtures__';
-import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
-import { AppInputs, RepairRequest, RepairRun } from '../../model';
-import { planRestore } from '../operations/restore/planRestore';
+import { annotatedBy } from '../../__testUtils__/annotatedBy';
+import { AppInputs, RepairRequest, RepairRun } from '../../common';
+import { planRestore } from '../planners/restore/planRestore';
 import { planRepair } from '../planRepair';
 import { approvedRun } from './approvedRun';
 import { onEmptyDir, quorumLostInputs } from './quorumLostInputs';

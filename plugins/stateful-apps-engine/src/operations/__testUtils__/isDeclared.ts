@@ -1,5 +1,5 @@
-import { createContext } from '../../assess/createContext';
-import { AppInputs, RepairStep } from '../../model';
+import { AppInputs, RepairStep } from '../../common';
+import { createContext } from '../../status/createContext';
 import { declaredWrites } from '../steps/STEPS';
 import { NEW_VOLUME } from '../steps/writes/PlannedWrite';
 

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe } from '../../model';
+import { AppInputs, ConsulProbe } from '../../common';
 
 /** When the quorum loss was first observed. @public */
 export const LOST_AT = '2026-11-22T14:35:30Z';

@@ -1,4 +1,4 @@
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, RepairRun } from '../../common';
 import { planRepair } from '../planRepair';
 
 /**

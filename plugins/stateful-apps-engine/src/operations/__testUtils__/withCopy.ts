@@ -1,5 +1,4 @@
-import { projectObject } from '../../kubernetes/projectObject';
-import { AppInputs } from '../../model';
+import { AppInputs, projectObject } from '../../common';
 import { planRepair } from '../planRepair';
 import { ephemeralClaims } from '../steps/objects/ephemeralClaims';
 

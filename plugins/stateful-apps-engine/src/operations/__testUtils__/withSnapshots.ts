@@ -1,5 +1,4 @@
-import { projectObject } from '../../kubernetes/projectObject';
-import { AppInputs, SNAPSHOT_KEYS } from '../../model';
+import { AppInputs, projectObject, SNAPSHOT_KEYS } from '../../common';
 
 /** Puts an app on a CSI driver, with the ready snapshot set `first`. @public */
 export function withSnapshots(inputs: AppInputs): AppInputs {

@@ -1,6 +1,3 @@
-import { planRollout, Rollout } from '../../assess/rollout/rollout';
-import { findSource } from '../../assess/source/findSource';
-import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import {
   AdviceSource,
   AppInputs,
@@ -12,7 +9,10 @@ import {
   RepairRequest,
   RepairRun,
   RepairStep,
-} from '../../model';
+} from '../../common';
+import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
+import { planRollout, Rollout } from '../../status/rollout/rollout';
+import { findSource } from '../../status/source/findSource';
 import { gatherRepairFacts } from './gatherRepairFacts';
 import { Survivor } from './RepairFacts';
 

@@ -1,14 +1,14 @@
-import { ConsulFinding } from '../../assess/consul/assessConsul';
-import { StrandedServer } from '../../assess/consul/strandedServers';
-import { AssessContext } from '../../assess/context';
-import { Rollout } from '../../assess/rollout/rollout';
 import {
   AdviceSource,
   Evidence,
   IdentityChange,
   ServerPin,
   UnconfirmedHost,
-} from '../../model';
+} from '../../common';
+import { ConsulFinding } from '../../status/consul/assessConsul';
+import { StrandedServer } from '../../status/consul/strandedServers';
+import { AssessContext } from '../../status/context';
+import { Rollout } from '../../status/rollout/rollout';
 
 /**
  * Whether an excluded server can start again with its old data.

@@ -1,9 +1,13 @@
-import { LeftoverMember } from '../../assess/consul/leave';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { locateData } from '../../assess/volumes/dataLocation';
-import { remainingCopies } from '../../assess/volumes/deletionCost';
-import { execCommand, quote, shellCommand } from '../../lib/shell';
-import { StatefulSetFacts } from '../../model';
+import {
+  execCommand,
+  quote,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../common';
+import { LeftoverMember } from '../../status/consul/leave';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { locateData } from '../../status/volumes/dataLocation';
+import { remainingCopies } from '../../status/volumes/deletionCost';
 import { dataVolumeOf, isClaimRecreated, isOnLostNode } from './serverState';
 
 /** The command that lists the pods, their nodes and the PVCs. */

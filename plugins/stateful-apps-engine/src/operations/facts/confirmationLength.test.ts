@@ -1,6 +1,6 @@
-import { ANNOTATION_MACHINES_OFF } from '../../annotations';
-import { createContext } from '../../assess/createContext';
-import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
+import { annotatedBy } from '../../__testUtils__/annotatedBy';
+import { ANNOTATION_MACHINES_OFF } from '../../common';
+import { createContext } from '../../status/createContext';
 import { LOST_AT, quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { addHostConfirmations, hostOffCommand } from './confirmations';
 

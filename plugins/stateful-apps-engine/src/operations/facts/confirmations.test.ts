@@ -1,5 +1,5 @@
-import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
-import { AppInputs, StatefulSetFacts } from '../../model';
+import { annotatedBy } from '../../__testUtils__/annotatedBy';
+import { AppInputs, StatefulSetFacts } from '../../common';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { planRepair } from '../planRepair';
 

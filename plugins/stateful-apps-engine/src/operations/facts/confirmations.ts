@@ -1,15 +1,19 @@
-import { ANNOTATION_MACHINES_OFF } from '../../annotations';
-import { evidence } from '../../assess/checks/check';
-import { AssessContext } from '../../assess/context';
+import {
+  annotateCommand,
+  ANNOTATION_MACHINES_OFF,
+  AppInputs,
+  Evidence,
+  MAX_ANNOTATION_LENGTH,
+  quote,
+  shellCommand,
+} from '../../common';
+import { evidence } from '../../status/checks/check';
+import { AssessContext } from '../../status/context';
 import {
   HOST_OFF_PATTERN,
   HostOffConfirmation,
   hostOffConfirmations,
-} from '../../assess/hostsOff';
-import { annotateCommand } from '../../kubernetes/annotateCommand';
-import { MAX_ANNOTATION_LENGTH } from '../../kubernetes/project/statefulSet';
-import { quote, shellCommand } from '../../lib/shell';
-import { AppInputs, Evidence } from '../../model';
+} from '../../status/hostsOff';
 
 /**
  * Gets the operator's Kubernetes user name. A confirmation without a name is

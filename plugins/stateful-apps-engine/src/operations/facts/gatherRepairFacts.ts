@@ -1,22 +1,22 @@
-import { advertisedHost } from '../../assess/consul/addresses';
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { isAhead } from '../../assess/consul/history/raftMarks';
-import { keepsRaftData } from '../../assess/consul/keepsData';
-import { recordsOf } from '../../assess/consul/recordedServers';
+import { AppInputs, RecordedServer } from '../../common';
+import { advertisedHost } from '../../status/consul/addresses';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { isAhead } from '../../status/consul/history/raftMarks';
+import { keepsRaftData } from '../../status/consul/keepsData';
+import { recordsOf } from '../../status/consul/recordedServers';
 import {
   hasHiddenLog,
   logEndOf,
   ServerView,
-} from '../../assess/consul/serverView';
-import { findStrandedServers } from '../../assess/consul/strandedServers';
-import { AssessContext } from '../../assess/context';
-import { serverContainer } from '../../assess/contextQueries';
-import { createContext } from '../../assess/createContext';
-import { restartsAfterExit } from '../../assess/identityState';
-import { planRollout } from '../../assess/rollout/rollout';
-import { findSource } from '../../assess/source/findSource';
-import { locateData } from '../../assess/volumes/dataLocation';
-import { AppInputs, RecordedServer } from '../../model';
+} from '../../status/consul/serverView';
+import { findStrandedServers } from '../../status/consul/strandedServers';
+import { AssessContext } from '../../status/context';
+import { serverContainer } from '../../status/contextQueries';
+import { createContext } from '../../status/createContext';
+import { restartsAfterExit } from '../../status/identityState';
+import { planRollout } from '../../status/rollout/rollout';
+import { findSource } from '../../status/source/findSource';
+import { locateData } from '../../status/volumes/dataLocation';
 import { fenceOf } from './fencing/fenceOf';
 import { findHiddenSurvivor } from './hiddenSurvivor';
 import { knownServers } from './knownServers';

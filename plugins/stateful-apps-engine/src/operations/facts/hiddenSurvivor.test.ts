@@ -3,8 +3,8 @@ import {
   NEW_PEERS,
   oneLeft,
 } from '../../__testUtils__/rejectedTokens';
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { createContext } from '../../assess/createContext';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { createContext } from '../../status/createContext';
 import { findHiddenSurvivor } from './hiddenSurvivor';
 
 function findAfter(change) {

@@ -1,12 +1,10 @@
-import { hostOf } from '../../assess/consul/addresses';
-import { dataClaimOf, recordsOf } from '../../assess/consul/recordedServers';
-import { hasHiddenLog, ServerView } from '../../assess/consul/serverView';
-import { AssessContext } from '../../assess/context';
-import { isAccessDenied } from '../../assess/probeAccess';
-import { locateData } from '../../assess/volumes/dataLocation';
-import { listNames } from '../../lib/format';
-import { RecordedServer } from '../../model';
-import { RECOVER_BY_HAND } from './recoveryGuide';
+import { listNames, RecordedServer, RECOVER_BY_HAND } from '../../common';
+import { hostOf } from '../../status/consul/addresses';
+import { dataClaimOf, recordsOf } from '../../status/consul/recordedServers';
+import { hasHiddenLog, ServerView } from '../../status/consul/serverView';
+import { AssessContext } from '../../status/context';
+import { isAccessDenied } from '../../status/probeAccess';
+import { locateData } from '../../status/volumes/dataLocation';
 
 /** Why the record cannot vouch for a server, as the rest of a sentence. */
 function findDoubt(

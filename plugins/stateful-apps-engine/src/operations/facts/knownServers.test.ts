@@ -1,4 +1,4 @@
-import { AppInputs, ConsulMemberFacts, IdentityChange } from '../../model';
+import { AppInputs, ConsulMemberFacts, IdentityChange } from '../../common';
 import { LOST_AT, quorumLostInputs, withProbe } from '../__testUtils__';
 import { planRepair } from '../planRepair';
 

@@ -1,6 +1,6 @@
-import { hostOf } from '../../assess/consul/addresses';
-import { ConsulFinding } from '../../assess/consul/assessConsul';
-import { AssessContext } from '../../assess/context';
+import { hostOf } from '../../status/consul/addresses';
+import { ConsulFinding } from '../../status/consul/assessConsul';
+import { AssessContext } from '../../status/context';
 import { KnownServer, PodTermination } from './RepairFacts';
 import { lossSeenSince } from './serverState';
 

@@ -1,17 +1,17 @@
 import {
-  isHiddenByAcl,
-  reportsNoData,
-  ServerView,
-} from '../../assess/consul/serverView';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { isLive } from '../../assess/contextQueries';
-import { locateData } from '../../assess/volumes/dataLocation';
-import {
   hasTrait,
   PodFacts,
   PodVolumeFacts,
   StatefulSetFacts,
-} from '../../model';
+} from '../../common';
+import {
+  isHiddenByAcl,
+  reportsNoData,
+  ServerView,
+} from '../../status/consul/serverView';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { isLive } from '../../status/contextQueries';
+import { locateData } from '../../status/volumes/dataLocation';
 
 /**
  * Whether a server has no data. A server behind ACLs still reports its peers,

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { loadFixture } from '../../__fixtures__';
-import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
-import { underSource } from '../../lib/__testUtils__/underSource';
+import { annotatedBy } from '../../__testUtils__/annotatedBy';
+import { underSource } from '../../__testUtils__/underSource';
 import { missingPause, resumeTasks } from './sourcePause';
 
 const NOW = '2026-11-22T10:00:00Z';

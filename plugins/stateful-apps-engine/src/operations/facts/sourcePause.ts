@@ -1,22 +1,24 @@
 import {
+  AdviceSource,
+  ANNOTATION_SOURCE_PAUSED,
+  AppInputs,
+  ARGO_MANAGER,
+  GuardResult,
+  isKustomized,
+  LABEL_INSTANCE,
+  quote,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../common';
+import { evidence } from '../../status/checks/check';
+import { AssessContext } from '../../status/context';
+import {
   beforeArgoPause,
   describeSource,
   fluxCommand,
   pauseCommand,
-} from '../../advise/source';
-import { ANNOTATION_SOURCE_PAUSED, LABEL_INSTANCE } from '../../annotations';
-import { evidence } from '../../assess/checks/check';
-import { AssessContext } from '../../assess/context';
-import { findSource } from '../../assess/source/findSource';
-import { isKustomized } from '../../kubernetes/annotateCommand';
-import { ARGO_MANAGER } from '../../kubernetes/argoCd';
-import { quote, shellCommand } from '../../lib/shell';
-import {
-  AdviceSource,
-  AppInputs,
-  GuardResult,
-  StatefulSetFacts,
-} from '../../model';
+} from '../../status/source/describeSource';
+import { findSource } from '../../status/source/findSource';
 import { confirmCommand } from './confirmations';
 
 /** A StatefulSet, and the time at which its confirmation is checked. */

@@ -1,16 +1,18 @@
-import { ConsulFinding } from '../../assess/consul/assessConsul';
-import { isReadReplica } from '../../assess/consul/outsideServers';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { identityAt } from '../../assess/contextQueries';
-import { isReady } from '../../assess/identityState';
-import { fewestDuringRollout } from '../../assess/rollout/rollout';
-import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import {
+  asRecord,
+  GuardResult,
   projectPlacement,
   projectScheduling,
-} from '../../kubernetes/project/separation';
-import { asRecord } from '../../lib/json';
-import { GuardResult, RepairAction, StatefulSetFacts } from '../../model';
+  RepairAction,
+  StatefulSetFacts,
+} from '../../common';
+import { claimsDeletedByScaling } from '../../forecast/questions/scale';
+import { ConsulFinding } from '../../status/consul/assessConsul';
+import { isReadReplica } from '../../status/consul/outsideServers';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { identityAt } from '../../status/contextQueries';
+import { isReady } from '../../status/identityState';
+import { fewestDuringRollout } from '../../status/rollout/rollout';
 import { NEW_REVISION } from '../steps/effects';
 import { effectsOf } from '../steps/STEPS';
 

@@ -1,10 +1,10 @@
+import { AppInputs, RepairStep } from '../../common';
 import {
   isConsulChart,
   PACING_GUIDE,
   rerunJobStep,
-} from '../../assess/consul/helmChart';
-import { AssessContext } from '../../assess/context';
-import { AppInputs, RepairStep } from '../../model';
+} from '../../status/consul/helmChart';
+import { AssessContext } from '../../status/context';
 import { usesAcls } from '../steps/aclPermissions';
 import { roundsOf } from './Round';
 

@@ -1,11 +1,10 @@
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { replicationEvidence } from '../../assess/replication/description';
-import { updatesAtOnce } from '../../assess/rollout/rollout';
-import { isClearedWithPod } from '../../assess/volumes/dataSurvival';
-import { isDataInferred } from '../../assess/volumes/volumeViews';
-import { apparentReplication } from '../../assess/workload';
+import { isClearedWithPod, VolumeView } from '../../common';
 import { ForecastCase } from '../../forecast/ForecastCase';
-import { VolumeView } from '../../model';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { replicationEvidence } from '../../status/replication/description';
+import { updatesAtOnce } from '../../status/rollout/rollout';
+import { isDataInferred } from '../../status/volumes/volumeViews';
+import { apparentReplication } from '../../status/workload';
 import { Round } from './Round';
 
 /** The volumes whose files are deleted with these replicas' pods. Consul resyncs its data, so it has none. */

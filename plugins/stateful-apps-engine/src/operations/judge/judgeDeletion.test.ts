@@ -1,11 +1,11 @@
 import { loadFixture } from '../../__fixtures__';
+import { underSource } from '../../__testUtils__/underSource';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-} from '../../annotations';
-import { NOT_PRUNED } from '../../kubernetes/argoCd';
-import { underSource } from '../../lib/__testUtils__/underSource';
+  NOT_PRUNED,
+} from '../../common';
 import { judgeDeletion } from './judgeDeletion';
 
 const NOW = '2026-11-22T10:00:00Z';

@@ -1,8 +1,13 @@
-import { describeSource, nameSource } from '../../advise/source';
-import { findSource, mayBeTracked } from '../../assess/source/findSource';
-import { isOurs } from '../../create/preflight/existingObjects';
-import { isProtected, protectCommand } from '../../kubernetes/argoCd';
-import { AdviceSource, ObjectMetadata, StatefulSetFacts } from '../../model';
+import {
+  AdviceSource,
+  isOurs,
+  isProtected,
+  ObjectMetadata,
+  protectCommand,
+  StatefulSetFacts,
+} from '../../common';
+import { describeSource, nameSource } from '../../status/source/describeSource';
+import { findSource, mayBeTracked } from '../../status/source/findSource';
 import { missingPause, PauseCase, resumeTasks } from '../facts/sourcePause';
 
 /** A PVC or a Secret of the app. */

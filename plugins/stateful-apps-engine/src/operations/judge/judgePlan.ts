@@ -1,11 +1,11 @@
-import { whyStrategyRefuses } from '../../assess/rollout/rollout';
 import {
   GuardResult,
   LossStatement,
   RepairGuard,
   RepairRisk,
   RepairStep,
-} from '../../model';
+} from '../../common';
+import { whyStrategyRefuses } from '../../status/rollout/rollout';
 import { showPodsCommand } from '../facts/commands';
 import { failedGuard, OperationCase, StatedLoss } from '../facts/OperationCase';
 import { lossOf } from './lossOf';

@@ -1,8 +1,8 @@
-import { IdentitySlot } from '../../assess/context';
-import { isLive } from '../../assess/contextQueries';
-import { isReady } from '../../assess/identityState';
+import { AppInputs, RepairAction, StatefulSetFacts } from '../../common';
 import { createForecastCase } from '../../forecast/ForecastCase';
-import { AppInputs, RepairAction, StatefulSetFacts } from '../../model';
+import { IdentitySlot } from '../../status/context';
+import { isLive } from '../../status/contextQueries';
+import { isReady } from '../../status/identityState';
 import { createOperationCase } from '../facts/OperationCase';
 import { NEW_REVISION } from '../steps/effects';
 import { judgePlan, SHARED_CHECKS, SharedCheck } from './judgePlan';

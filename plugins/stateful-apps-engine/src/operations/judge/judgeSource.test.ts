@@ -1,14 +1,13 @@
 import { loadFixture } from '../../__fixtures__';
-import { advise } from '../../advise/advise';
-import { createContext } from '../../assess/createContext';
-import { NOT_PRUNED } from '../../kubernetes/argoCd';
-import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
-import { underSource } from '../../lib/__testUtils__/underSource';
+import { annotatedBy } from '../../__testUtils__/annotatedBy';
+import { underSource } from '../../__testUtils__/underSource';
+import { NOT_PRUNED, unacceptedRisks } from '../../common';
+import { advise } from '../../recommendations/advise';
+import { createContext } from '../../status/createContext';
 import { approvedRun } from '../__testUtils__';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { nextMove } from '../nextMove';
-import { unacceptedRisks } from '../plan/consent';
 import { planRepair } from '../planRepair';
 import { judgeSource } from './judgeSource';
 

@@ -1,12 +1,17 @@
-import { nameSource } from '../../advise/source';
-import { AssessContext } from '../../assess/context';
-import { adviseRecreation } from '../../assess/source/adviseRecreation';
+import {
+  AdviceSource,
+  GuardResult,
+  RepairRisk,
+  RepairStep,
+} from '../../common';
+import { AssessContext } from '../../status/context';
+import { adviseRecreation } from '../../status/source/adviseRecreation';
+import { nameSource } from '../../status/source/describeSource';
 import {
   findSource,
   markedSource,
   sourceOfClaim,
-} from '../../assess/source/findSource';
-import { AdviceSource, GuardResult, RepairRisk, RepairStep } from '../../model';
+} from '../../status/source/findSource';
 import { failedGuard } from '../facts/OperationCase';
 import { missingPause, PauseCase, resumeTasks } from '../facts/sourcePause';
 import { declaredWrites } from '../steps/STEPS';

@@ -1,12 +1,10 @@
-import { locateData } from '../../assess/volumes/dataLocation';
-import { terminatingClaimsOf } from '../../assess/volumes/deletionCost';
-import { outlivesClaim } from '../../assess/volumes/survival';
-import { describeOverwrite } from '../../create/preflight/pages';
+import { listNames, LossStatement, PodFacts } from '../../common';
 import { describeLostEdits } from '../../forecast/replicaFacts';
-import { listNames } from '../../lib/format';
-import { LossStatement, PodFacts } from '../../model';
+import { locateData } from '../../status/volumes/dataLocation';
+import { terminatingClaimsOf } from '../../status/volumes/deletionCost';
+import { outlivesClaim } from '../../status/volumes/survival';
 import { OperationCase, StatedLoss } from '../facts/OperationCase';
-import { overwrittenPages } from './overwrittenPages';
+import { describeOverwrite, overwrittenPages } from './overwrittenPages';
 import { Round } from './Round';
 
 /** The PVCs that the plan deletes, or lets Kubernetes delete. */

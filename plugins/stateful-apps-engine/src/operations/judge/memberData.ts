@@ -2,8 +2,8 @@ import {
   describeStoppedData,
   problemsWith,
   StoppedData,
-} from '../../assess/members/memberData';
-import { updatesAtOnce } from '../../assess/rollout/rollout';
+} from '../../status/members/memberData';
+import { updatesAtOnce } from '../../status/rollout/rollout';
 import { OperationCase } from '../facts/OperationCase';
 import { RiskFinding } from './riskRules';
 import { Round } from './Round';

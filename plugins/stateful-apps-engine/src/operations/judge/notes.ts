@@ -1,27 +1,18 @@
-import { describeSharedService } from '../../assess/replication/siblings';
+import { listFirst, OUTAGE, PAUSE } from '../../common';
+import { answerQuestion } from '../../forecast/forecast';
+import { describeScratch, joinNames } from '../../forecast/wording';
+import { describeSharedService } from '../../status/replication/siblings';
 import {
   apparentQuorum,
   isDataOpaque,
   whyPauseIsIgnored,
-} from '../../assess/workload';
-import { answerQuestion } from '../../forecast/forecast';
-import { describeScratch, joinNames } from '../../forecast/wording';
-import { listFirst } from '../../lib/format';
+} from '../../status/workload';
 import { OperationCase } from '../facts/OperationCase';
 import { volumesClearedWith } from './clearedVolumes';
 import { fewCopiesNotes } from './memberData';
 import { roleNotes } from './prechecks/primary';
 import { removedWithData, shardRemovedRisk } from './risks/replicaRisks';
 import { readyCounts, Round } from './Round';
-
-const OUTAGE = 'The app is down until a new pod is ready.';
-const PAUSE =
-  'With two replicas, writes may pause during a restart, unless a third voter runs elsewhere.';
-
-/** Whether a note is about an outage that ends with the run. Stored notes have no code. */
-export function endsWithRun(note: string): boolean {
-  return note === OUTAGE || note.endsWith(PAUSE);
-}
 
 function downtime(
   subject: OperationCase,

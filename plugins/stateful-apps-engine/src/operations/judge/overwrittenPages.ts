@@ -1,8 +1,7 @@
-import { AssessContext } from '../../assess/context';
-import { getsNewestTemplate } from '../../assess/rollout/replacement';
-import { replicaOfClaim } from '../../assess/volumes/snapshots';
-import { overwrittenReplicas } from '../../create/preflight/pages';
-import { PodFacts } from '../../model';
+import { AppOptions, listFirst, NginxOptions, PodFacts } from '../../common';
+import { AssessContext } from '../../status/context';
+import { getsNewestTemplate } from '../../status/rollout/replacement';
+import { replicaOfClaim } from '../../status/volumes/snapshots';
 import { NEW_REVISION } from '../steps/effects';
 import { Round } from './Round';
 
@@ -53,4 +52,39 @@ export function overwrittenPages(
   return [...new Set([...bySettings, ...byRevision])].sort((a, b) =>
     a.localeCompare(b, 'en', { numeric: true }),
   );
+}
+
+/** Where a replica's pages come from. `undefined` for a generated page. */
+export function sourceOf(
+  { html }: NginxOptions,
+  ordinal: number,
+): string | undefined {
+  if (html.source === 'git') return `${html.repository} ${html.ref ?? 'HEAD'}`;
+  return html.source === 'inline' ? html.pages[ordinal] : undefined;
+}
+
+/**
+ * The replicas whose files other settings would overwrite.
+ *
+ * @param filled - The ordinals that have a PVC, including replicas that were scaled away.
+ */
+export function overwrittenReplicas(
+  name: string,
+  current: AppOptions,
+  wanted: AppOptions,
+  filled: readonly number[] = [],
+): string[] {
+  if (current.kind !== 'nginx' || wanted.kind !== 'nginx') return [];
+  const running = Array(Math.min(current.replicas, wanted.replicas)).keys();
+  // A removed replica keeps its entry in the ConfigMap, so only a change to or from a repository reaches it.
+  const clones = [current, wanted].some(it => it.html.source === 'git');
+  const returning = filled.filter(it => it < wanted.replicas || clones);
+  return [...new Set([...running, ...returning])]
+    .filter(ordinal => sourceOf(current, ordinal) !== sourceOf(wanted, ordinal))
+    .sort((a, b) => a - b)
+    .map(ordinal => `${name}-${ordinal}`);
+}
+
+export function describeOverwrite(replicas: string[]): string {
+  return `The pages of ${listFirst(replicas)} are overwritten, including any edits on their volumes.`;
 }

@@ -1,4 +1,4 @@
-import { AppInputs, GuardResult, RepairPlan } from '../../model';
+import { AppInputs, GuardResult, RepairPlan } from '../../common';
 
 /** A plan expires, because its pods, addresses and IDs can change. */
 const VALID_MS = 10 * 60_000;

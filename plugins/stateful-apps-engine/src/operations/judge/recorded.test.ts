@@ -1,14 +1,14 @@
 import { loadFixture } from '../../__fixtures__';
 import { withFreshness } from '../../__fixtures__/withFreshness';
 import { readRecording } from '../../__testUtils__/readRecording';
-import { advise } from '../../advise/advise';
-import { forecast } from '../../forecast/forecast';
 import {
   AppInputs,
   PodSecurity,
   RepairGuard,
   RepairRequest,
-} from '../../model';
+} from '../../common';
+import { forecast } from '../../forecast/forecast';
+import { advise } from '../../recommendations/advise';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { nextMove } from '../nextMove';
 import { revisionToStart } from '../plan/revisionToStart';

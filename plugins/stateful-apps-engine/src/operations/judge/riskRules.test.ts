@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { REPAIR_RISKS, RepairRiskCode } from '../../model/repairRisk';
+import { REPAIR_RISKS, RepairRiskCode } from '../../common';
 import { createRisk, RISK_CONDITIONS, RISK_RULES, RiskRule } from './riskRules';
 
 const DOCS = join(__dirname, '../../../../../docs');

@@ -1,4 +1,4 @@
-import { RepairRisk, RepairRiskCode } from '../../model';
+import { RepairRisk, RepairRiskCode } from '../../common';
 
 /** The evidence that turns advice into a required risk, as the manual words them after "If". */
 export const RISK_CONDITIONS = {

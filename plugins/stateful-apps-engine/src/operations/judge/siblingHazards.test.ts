@@ -1,7 +1,7 @@
 import { readRecording } from '../../__testUtils__/readRecording';
-import { createContext } from '../../assess/createContext';
-import { remainingCopies } from '../../assess/volumes/deletionCost';
-import { AppInputs, RepairGuard, RepairRequest, RepairRun } from '../../model';
+import { AppInputs, RepairGuard, RepairRequest, RepairRun } from '../../common';
+import { createContext } from '../../status/createContext';
+import { remainingCopies } from '../../status/volumes/deletionCost';
 import { planRepair } from '../planRepair';
 import { findObstacle } from '../run/obstacles';
 import { APPS, HAZARDS } from './__testUtils__/hazards';

@@ -1,16 +1,15 @@
-import { losesMemory } from '../../assess/replication/description';
-import { whyNoSuccessor } from '../../assess/replication/succession';
+import { AppInputs, nameVolumes } from '../../common';
+import { runQuestion } from '../../forecast/forecast';
+import { createForecastCase } from '../../forecast/ForecastCase';
+import { losesMemory } from '../../status/replication/description';
+import { whyNoSuccessor } from '../../status/replication/succession';
 import {
   describeReplacedTogether,
   replacedTogether,
-} from '../../assess/rollout/replacement';
-import { whyStrategyRefuses } from '../../assess/rollout/rollout';
-import { nameVolumes } from '../../assess/volumes/dataSurvival';
-import { scratchHint } from '../../assess/volumes/scratchHint';
-import { isUnpaced } from '../../assess/workload';
-import { runQuestion } from '../../forecast/forecast';
-import { createForecastCase } from '../../forecast/ForecastCase';
-import { AppInputs } from '../../model';
+} from '../../status/rollout/replacement';
+import { whyStrategyRefuses } from '../../status/rollout/rollout';
+import { scratchHint } from '../../status/volumes/scratchHint';
+import { isUnpaced } from '../../status/workload';
 import { isDoubtfulLoss, volumesClearedWith } from './clearedVolumes';
 import { checkDataKept } from './prechecks/dataKept';
 import { checkDisruptionBudgets } from './prechecks/disruptionBudgets';

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
-import { isAhead } from '../../assess/consul/history/raftMarks';
 import {
   AppInputs,
   ConsulProbe,
@@ -9,7 +8,8 @@ import {
   RepairPlan,
   RepairRequest,
   RepairRun,
-} from '../../model';
+} from '../../common';
+import { isAhead } from '../../status/consul/history/raftMarks';
 import { approvedRun, onEmptyDir, quorumLostInputs } from '../__testUtils__';
 import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';

@@ -1,9 +1,9 @@
 import { loadFixture } from '../../__fixtures__';
+import { REPAIR_RISKS, typedConsent } from '../../common';
 import { approvedRunsOf } from '../__testUtils__/everyOperation';
-import { planRepair } from '../planRepair';
-import { REPAIR_RISKS } from '../../model';
 import { createRisk } from '../judge/riskRules';
-import { typedConsent, whyNoConsent } from './consent';
+import { planRepair } from '../planRepair';
+import { whyNoConsent } from './consent';
 
 it.each([
   ['none', 'snapshot-volumes'],

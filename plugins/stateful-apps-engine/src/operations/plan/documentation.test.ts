@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { REPAIR_GUARDS } from '../../model';
+import { REPAIR_GUARDS } from '../../common';
 
 const ROOT = join(__dirname, '../../../../..');
 

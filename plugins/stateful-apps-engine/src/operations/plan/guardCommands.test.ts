@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
-import { RepairGuard } from '../../model';
+import { RepairGuard } from '../../common';
 import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 

@@ -1,4 +1,4 @@
-import { lossOfRun } from '../operations/quorum/dataLoss';
+import { lossOfRun } from '../../common';
 import { progressOf, whyNotForServices } from './pipelines';
 
 const sentence = 'At stake.';

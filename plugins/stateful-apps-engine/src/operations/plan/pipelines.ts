@@ -1,5 +1,9 @@
-import { RepairPlan, RepairRequest, RepairRun } from '../../model';
-import { lossAtStake } from './consent';
+import {
+  lossAtStake,
+  RepairPlan,
+  RepairRequest,
+  RepairRun,
+} from '../../common';
 
 const ALLOWED: ReadonlyArray<RepairRequest['repair']> = [
   'snapshot-volumes',

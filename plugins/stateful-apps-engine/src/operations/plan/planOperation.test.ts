@@ -1,5 +1,10 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe, RepairAction, RepairGuard } from '../../model';
+import {
+  AppInputs,
+  ConsulProbe,
+  RepairAction,
+  RepairGuard,
+} from '../../common';
 import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
 

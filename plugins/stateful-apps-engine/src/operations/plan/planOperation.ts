@@ -1,11 +1,11 @@
-import { isLive, unknownReason } from '../../assess/contextQueries';
 import {
   AppInputs,
   GuardResult,
   OPERATIONS,
   RepairPlan,
   RepairRequest,
-} from '../../model';
+} from '../../common';
+import { isLive, unknownReason } from '../../status/contextQueries';
 import { showPodsCommand } from '../facts/commands';
 import {
   createOperationCase,
@@ -22,7 +22,7 @@ import {
 } from '../judge/judgePlan';
 import { judgeSource } from '../judge/judgeSource';
 import { planWithoutSteps } from '../judge/planWithoutSteps';
-import { checksFor } from '../operations/shared/pacedRollout';
+import { checksFor } from '../planners/shared/pacedRollout';
 import { PLANNERS } from './planners';
 
 /**

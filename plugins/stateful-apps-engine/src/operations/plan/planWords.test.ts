@@ -1,4 +1,4 @@
-import { DetectedApp } from '../../model';
+import { DetectedApp } from '../../common';
 import { onEmptyDir, quorumLostInputs } from '../__testUtils__';
 import { planRepair } from '../planRepair';
 import { consulRightsOf } from '../steps/aclPermissions';

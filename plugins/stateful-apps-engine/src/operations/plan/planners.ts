@@ -1,37 +1,34 @@
-import { OperationKind } from '../../model';
+import { OperationKind } from '../../common';
 import { Planner } from '../facts/OperationCase';
-import { finishPlanner } from '../operations/finish/finish';
-import { forceLeavePlanner } from '../operations/peers/forceLeave';
-import { removePeerPlanner } from '../operations/peers/removePeer';
-import { releasePodPlanner } from '../operations/pods/releasePod';
-import { restartPlanner, restartPodPlanner } from '../operations/pods/restart';
-import {
-  freeRolloutPlanner,
-  rollBackPlanner,
-} from '../operations/pods/rollout';
-import { scalePlanner } from '../operations/pods/scale';
-import { formClusterPlanner } from '../operations/quorum/formCluster';
+import { finishPlanner } from '../planners/finish/finish';
+import { forceLeavePlanner } from '../planners/peers/forceLeave';
+import { removePeerPlanner } from '../planners/peers/removePeer';
+import { releasePodPlanner } from '../planners/pods/releasePod';
+import { restartPlanner, restartPodPlanner } from '../planners/pods/restart';
+import { freeRolloutPlanner, rollBackPlanner } from '../planners/pods/rollout';
+import { scalePlanner } from '../planners/pods/scale';
+import { formClusterPlanner } from '../planners/quorum/formCluster';
 import {
   renewCertificatePlanner,
   updatePlanner,
-} from '../operations/settings/createdApp';
-import { setSchedulePlanner } from '../operations/settings/setSchedule';
-import { upgradePlanner } from '../operations/settings/upgrade';
+} from '../planners/settings/createdApp';
+import { setSchedulePlanner } from '../planners/settings/setSchedule';
+import { upgradePlanner } from '../planners/settings/upgrade';
 import {
   copySnapshotPlanner,
   deleteCopyPlanner,
-} from '../operations/snapshots/copySnapshot';
-import { restoreVolumesPlanner } from '../operations/snapshots/restoreVolumes';
+} from '../planners/snapshots/copySnapshot';
+import { restoreVolumesPlanner } from '../planners/snapshots/restoreVolumes';
 import {
   deleteSnapshotPlanner,
   snapshotVolumesPlanner,
-} from '../operations/snapshots/snapshotVolumes';
-import { addStoragePlanner } from '../operations/volumes/addStorage';
-import { deleteClaimPlanner } from '../operations/volumes/deleteClaim';
-import { expandVolumesPlanner } from '../operations/volumes/expandVolumes';
-import { recreateClaimPlanner } from '../operations/volumes/recreateClaim';
-import { refreshVolumePlanner } from '../operations/volumes/refreshVolume';
-import { rescueClaimPlanner } from '../operations/volumes/rescueClaim';
+} from '../planners/snapshots/snapshotVolumes';
+import { addStoragePlanner } from '../planners/volumes/addStorage';
+import { deleteClaimPlanner } from '../planners/volumes/deleteClaim';
+import { expandVolumesPlanner } from '../planners/volumes/expandVolumes';
+import { recreateClaimPlanner } from '../planners/volumes/recreateClaim';
+import { refreshVolumePlanner } from '../planners/volumes/refreshVolume';
+import { rescueClaimPlanner } from '../planners/volumes/rescueClaim';
 
 /** Exhaustive, so that a new operation does not compile without its planner. */
 export const PLANNERS: { readonly [K in OperationKind]: Planner<K> } = {

@@ -1,5 +1,5 @@
-import { createContext } from '../../assess/createContext';
-import { AppInputs, RepairRequest } from '../../model';
+import { AppInputs, RepairRequest } from '../../common';
+import { createContext } from '../../status/createContext';
 import { revisionsOf } from '../judge/prechecks/startBlockers';
 import { roundsOf } from '../judge/Round';
 import { planRepair } from '../planRepair';

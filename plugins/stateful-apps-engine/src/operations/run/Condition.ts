@@ -1,4 +1,4 @@
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, RepairRun } from '../../common';
 
 /** What a step waits for. */
 export interface Condition {

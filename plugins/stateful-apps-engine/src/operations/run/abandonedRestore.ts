@@ -1,8 +1,12 @@
-import { listNames } from '../../lib/format';
-import { shellCommand } from '../../lib/shell';
-import { needsFinalizer, RepairRun, SNAPSHOT_KEYS } from '../../model';
-import { finalizerCommand } from '../operations/snapshots/swapSteps';
-import { stepOf } from '../steps/progress';
+import {
+  listNames,
+  needsFinalizer,
+  RepairRun,
+  shellCommand,
+  SNAPSHOT_KEYS,
+  stepOf,
+} from '../../common';
+import { finalizerCommand } from '../planners/snapshots/swapSteps';
 
 /**
  * What a volume restore leaves in a namespace that is being deleted.

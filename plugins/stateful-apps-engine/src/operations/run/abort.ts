@@ -1,5 +1,4 @@
-import { RepairMove, RepairRun } from '../../model';
-import { startedChanges } from '../steps/progress';
+import { RepairMove, RepairRun, startedChanges } from '../../common';
 import { STEPS } from '../steps/STEPS';
 import { describeLeftovers, requireOperator } from './instructions';
 import { describePause } from './paced';

@@ -1,5 +1,10 @@
-import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
-import { OPERATIONS } from '../../model/operationTable';
+import {
+  AppInputs,
+  OPERATIONS,
+  RepairCondition,
+  RepairMove,
+  RepairRun,
+} from '../../common';
 import { dueSince, hasTimedOut } from '../steps/progress';
 import { STEPS } from '../steps/STEPS';
 import { Condition } from './Condition';

@@ -1,23 +1,25 @@
-import { templateWithoutCount } from '../../assess/consul/bootstrapExpect';
-import { isGenerationObserved } from '../../assess/identityState';
-import { appUidOf } from '../../lib/appUid';
 import {
   AppInputs,
+  appUidOf,
+  isForwardOnly,
   RepairAction,
   RepairPlan,
   RepairRequest,
   RepairRisk,
   RepairRun,
-} from '../../model';
+  stepOf,
+  unacceptedRisks,
+} from '../../common';
+import { templateWithoutCount } from '../../status/consul/bootstrapExpect';
+import { isGenerationObserved } from '../../status/identityState';
 import { createOperationCase } from '../facts/OperationCase';
 import { followsFromSteps, risksOf } from '../judge/risks/risks';
 import { roundsOf } from '../judge/Round';
-import { checkGivenUp } from '../operations/quorum/givenUpHosts';
-import { isPaced } from '../operations/shared/pacedRollout';
-import { unacceptedRisks } from '../plan/consent';
+import { checkGivenUp } from '../planners/quorum/givenUpHosts';
+import { isPaced } from '../planners/shared/pacedRollout';
 import { planRepair } from '../planRepair';
 import { findChangedPin } from '../steps/pins';
-import { isForwardOnly, isRecovery, stepOf } from '../steps/progress';
+import { isRecovery } from '../steps/progress';
 import { pendingChange, pendingEffect } from './effects';
 import { staleReports } from './members';
 import { holdFor, PlanDrift } from './obstacles';

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe } from '../../model';
+import { AppInputs, ConsulProbe } from '../../common';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { runOf } from '../__testUtils__/runOf';
 import { votersCondition } from './conditions';

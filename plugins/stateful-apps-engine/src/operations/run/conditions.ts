@@ -1,23 +1,23 @@
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { hasHadTimeToJoin } from '../../assess/consul/joinFailures';
+import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../common';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { hasHadTimeToJoin } from '../../status/consul/joinFailures';
 import {
   expectedVoters,
   isReadReplica,
   outsideServers,
-} from '../../assess/consul/outsideServers';
-import { trailingLogs } from '../../assess/consul/replication';
+} from '../../status/consul/outsideServers';
+import { trailingLogs } from '../../status/consul/replication';
 import {
   isLeaderless,
   leaderSilence,
   ServerView,
-} from '../../assess/consul/serverView';
-import { readRejection } from '../../assess/consul/tokenRejection';
-import { AssessContext } from '../../assess/context';
-import { createContext } from '../../assess/createContext';
-import { isAvailable, isReady } from '../../assess/identityState';
-import { describeStopping } from '../../assess/rollout/describeStopping';
-import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../model';
-import { describeMissingNodes } from '../operations/quorum/missingNodes';
+} from '../../status/consul/serverView';
+import { readRejection } from '../../status/consul/tokenRejection';
+import { AssessContext } from '../../status/context';
+import { createContext } from '../../status/createContext';
+import { isAvailable, isReady } from '../../status/identityState';
+import { describeStopping } from '../../status/rollout/describeStopping';
+import { describeMissingNodes } from '../planners/quorum/missingNodes';
 import { defersTokenCheck } from '../steps/aclPermissions';
 import { currentStep } from '../steps/progress';
 import { Condition } from './Condition';

@@ -1,74 +1,17 @@
-import { counted } from '../../backups/describeChanges';
 import { bringsLossBack } from '../../backups/loss';
 import {
-  AUTH_METHOD_ADVICE,
-  CA_ADVICE,
-  VAULT_DELETED,
-} from '../../backups/restoreWarnings';
-import {
   AppInputs,
+  ByWarning,
+  changedNoKey,
   RepairNote,
   RepairRun,
   RestoreRequest,
-  RestoreWarning,
-} from '../../model';
-import { oomKilledSince } from '../operations/restore/memory';
-import { changedNoKey } from '../operations/restore/restoreLoss';
-import { isPartial } from '../operations/restore/restoreSteps';
+  REVIEWS,
+  workOf,
+} from '../../common';
+import { oomKilledSince } from '../planners/restore/memory';
+import { isPartial } from '../planners/restore/restoreSteps';
 import { unfinishedWork } from '../steps/progress';
-
-type ByWarning = Partial<Record<RestoreWarning['code'], string>>;
-
-/** What only an operator can do after a restore, by the warning that announced it. */
-const WORK: ByWarning = {
-  vault: 'Start Vault and unseal it. If Vault kept running, restart it.',
-  'auth-methods': AUTH_METHOD_ADVICE,
-};
-
-/** The chart's task follows the result, and covers the auth methods. */
-function workOf({ followUp }: RepairRun['plan']): ByWarning {
-  return followUp ? { vault: WORK.vault } : WORK;
-}
-
-/** Effects that may be intended, so only an operator knows whether they leave work. */
-const REVIEWS: ByWarning = {
-  'access-returns':
-    "The backup's ACL tokens, policies and roles apply again. Revoke any that you had revoked since the backup.",
-  'access-ends':
-    'Access that was granted since the backup has ended. Recreate what your clients need.',
-  'services-vanish':
-    "Service instances that are newer than the backup left Consul's catalog. Register those without an agent again.",
-  'ca-changes': CA_ADVICE,
-};
-
-/** Heads the records that a warning named. Its own message is advice for the time before the restore. */
-const EFFECTS: Record<Exclude<RestoreWarning['code'], 'ca-changes'>, string> = {
-  vault: 'Vault paths that now need the unseal keys of the time of the backup',
-  'access-returns': 'ACL records that returned or were reverted',
-  'access-ends': 'ACL records that were deleted',
-  'services-vanish': 'Service instances that were deregistered',
-  'locks-change':
-    'Locks that changed hands or were freed, which deleted the keys of ended sessions with the behavior "delete"',
-  'auth-methods': 'Auth methods whose newer logins ended',
-  'held-keys': 'Locked keys that were not restored',
-  'prefix-siblings': 'Other folders and keys that the prefix matched',
-};
-
-/** What a completed restore's warnings turned into, and the tasks that follow. */
-export function describeEffects({ changes, plan }: RepairRun): string[] {
-  return (changes?.warnings ?? []).flatMap(
-    ({ code, message, count, names = [] }) => {
-      // The number of CA roots means nothing to a reader.
-      if (code === 'ca-changes') return [CA_ADVICE];
-      // A newer backend may have stored a code that this release lacks.
-      const effect = message.includes(VAULT_DELETED)
-        ? "Vault's data that the backup lacked was deleted. Affected"
-        : (EFFECTS[code] ?? `${message} Affected`);
-      const task = workOf(plan)[code] ?? REVIEWS[code];
-      return [`${effect}: ${counted(count, names)}.`, ...(task ? [task] : [])];
-    },
-  );
-}
 
 /** A restore of selected keys counts its own writes. A whole restore has only the comparison before it. */
 function countKeys({ plan, steps, changes }: RepairRun): string | undefined {

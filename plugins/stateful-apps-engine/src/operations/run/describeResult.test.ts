@@ -1,11 +1,9 @@
 import { loadFixture } from '../../__fixtures__';
-import { VAULT_DELETED } from '../../backups/restoreWarnings';
+import { caveatsOfRun, describeRun, VAULT_DELETED } from '../../common';
 import { approvedRun, quorumLostInputs } from '../__testUtils__';
 import { nextMove } from '../nextMove';
-import { planRestore } from '../operations/restore/planRestore';
+import { planRestore } from '../planners/restore/planRestore';
 import { planRepair } from '../planRepair';
-import { caveatsOfRun } from './describeResult';
-import { describeRun } from './describeRun';
 
 const AT = '2026-11-22T10:00:00Z';
 const healthy = loadFixture('consul-persistent-healthy');

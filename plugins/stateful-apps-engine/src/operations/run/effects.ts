@@ -1,5 +1,5 @@
-import { describeStopping } from '../../assess/rollout/describeStopping';
-import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../../model';
+import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../../common';
+import { describeStopping } from '../../status/rollout/describeStopping';
 import { isObserved } from '../steps/STEPS';
 
 function consulProbes({ probes }: AppInputs): ConsulProbe[] {

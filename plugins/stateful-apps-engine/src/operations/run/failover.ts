@@ -1,16 +1,16 @@
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { createContext } from '../../assess/createContext';
-import { describeMember, primaryFix } from '../../assess/replication/checks';
+import { AppInputs, RepairRun } from '../../common';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { createContext } from '../../status/createContext';
+import { describeMember, primaryFix } from '../../status/replication/checks';
 import {
   assessPatroni,
   positionAt,
   REPORT_LAG_MS,
-} from '../../assess/replication/patroni';
+} from '../../status/replication/patroni';
 import {
   successorsOf,
   whyNoSuccessor,
-} from '../../assess/replication/succession';
-import { AppInputs, RepairRun } from '../../model';
+} from '../../status/replication/succession';
 import { roundsOf } from '../judge/Round';
 import { dueSince } from '../steps/progress';
 

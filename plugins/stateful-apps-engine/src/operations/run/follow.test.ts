@@ -1,12 +1,11 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
-import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
-import { AppInputs, ConsulProbe, RepairRun } from '../../model';
+import { annotatedBy } from '../../__testUtils__/annotatedBy';
+import { AppInputs, ConsulProbe, describeRun, RepairRun } from '../../common';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { withProbe } from '../__testUtils__/quorumLostInputs';
 import { nextMove } from '../nextMove';
 import { OperationRequest } from '../plan/planOperation';
 import { planRepair } from '../planRepair';
-import { describeRun } from './describeRun';
 
 /** A running maintenance operation, and the observed cluster. */
 class Story {

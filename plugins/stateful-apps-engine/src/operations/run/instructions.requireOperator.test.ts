@@ -1,4 +1,4 @@
-import { ConsulProbe, RepairRun } from '../../model';
+import { ConsulProbe, RepairRun } from '../../common';
 import {
   LOST_IDS,
   onEmptyDir,

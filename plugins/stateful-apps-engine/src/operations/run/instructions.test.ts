@@ -1,4 +1,4 @@
-import { AppInputs, ConsulProbe, RepairRun } from '../../model';
+import { AppInputs, ConsulProbe, RepairRun } from '../../common';
 import { onClaims, quorumLostInputs, runOf, withProbe } from '../__testUtils__';
 import { nextMove } from '../nextMove';
 

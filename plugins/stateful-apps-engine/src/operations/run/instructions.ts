@@ -1,10 +1,15 @@
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { createContext } from '../../assess/createContext';
-import { listNames } from '../../lib/format';
-import { AppInputs, RepairMove, RepairRun, ServerPin } from '../../model';
+import {
+  AppInputs,
+  listNames,
+  RepairMove,
+  RepairRun,
+  ServerPin,
+} from '../../common';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { createContext } from '../../status/createContext';
 import { discardDataCommand } from '../facts/commands';
 import { isOnLostNode } from '../facts/serverState';
-import { peersOf, recoverCommands } from '../operations/shared/consulCommands';
+import { peersOf, recoverCommands } from '../planners/shared/consulCommands';
 import { unreadPeers } from '../steps/progress';
 import { describePause } from './paced';
 import { whoReturned } from './whoReturned';

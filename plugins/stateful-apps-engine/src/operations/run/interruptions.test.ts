@@ -1,4 +1,4 @@
-import { AppInputs, OPERATIONS, RepairRun } from '../../model';
+import { AppInputs, OPERATIONS, RepairRun } from '../../common';
 import { approvedRunsOf } from '../__testUtils__/everyOperation';
 import { nextMove } from '../nextMove';
 

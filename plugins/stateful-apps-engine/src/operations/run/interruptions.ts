@@ -1,5 +1,9 @@
-import { RepairMove, RepairRun, RepairStepRun } from '../../model';
-import { isForwardOnly } from '../steps/progress';
+import {
+  isForwardOnly,
+  RepairMove,
+  RepairRun,
+  RepairStepRun,
+} from '../../common';
 
 /** How long a run waits for an app that is not visible. */
 export const INVISIBLE_MS = 10 * 60_000;

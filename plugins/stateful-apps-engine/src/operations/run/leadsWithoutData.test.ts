@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { ConsulProbe, RaftRecord } from '../../model';
+import { ConsulProbe, RaftRecord } from '../../common';
 import {
   onEmptyDir,
   quorumLostInputs,

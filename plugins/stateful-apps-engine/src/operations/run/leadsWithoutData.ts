@@ -1,6 +1,6 @@
-import { hasProbablyLostData } from '../../assess/consul/tokenRejection';
-import { createContext } from '../../assess/createContext';
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, RepairRun } from '../../common';
+import { hasProbablyLostData } from '../../status/consul/tokenRejection';
+import { createContext } from '../../status/createContext';
 import { Condition } from './Condition';
 
 /**

@@ -1,5 +1,4 @@
-import { asSentence } from '../../lib/json';
-import { AppInputs, RepairMove, RepairRun } from '../../model';
+import { AppInputs, asSentence, RepairMove, RepairRun } from '../../common';
 import { remainingTasks } from '../nextMove';
 import { describeAbandonedRestore } from './abandonedRestore';
 import { describeLeftovers, requireOperator } from './instructions';

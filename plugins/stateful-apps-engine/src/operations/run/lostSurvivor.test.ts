@@ -1,8 +1,7 @@
-import { describeBackups } from '../../assess/consul/checks/describeBackups';
-import { createContext } from '../../assess/createContext';
-import { RepairRun } from '../../model';
+import { lossOfRun, RepairRun } from '../../common';
+import { describeBackups } from '../../status/consul/checks/describeBackups';
+import { createContext } from '../../status/createContext';
 import { nextMove } from '../nextMove';
-import { lossOfRun } from '../operations/quorum/dataLoss';
 import { planRepair } from '../planRepair';
 import { passTime, replacePod } from './modelChecker/__testUtils__/events';
 import {

@@ -1,9 +1,13 @@
-import { keepsRaftData } from '../../assess/consul/keepsData';
-import { AppInputs, RepairRun } from '../../model';
+import {
+  AppInputs,
+  isForwardOnly,
+  RepairRun,
+  SAVED_COPY_IS_NEWEST,
+  stepOf,
+} from '../../common';
+import { keepsRaftData } from '../../status/consul/keepsData';
 import { gatherRepairFacts } from '../facts/gatherRepairFacts';
-import { SAVED_COPY_IS_NEWEST } from '../operations/quorum/dataLoss';
 import { describePinChange } from '../steps/pins';
-import { isForwardOnly, stepOf } from '../steps/progress';
 
 /** Reports a survivor that lost its data before the point of no return, but after the data was saved. */
 export function describeLostSurvivor(

@@ -1,9 +1,8 @@
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { serverContainer, timeSince } from '../../assess/contextQueries';
-import { assessMembers } from '../../assess/members/assessMembers';
-import { THRESHOLDS } from '../../assess/thresholds';
-import { listNames } from '../../lib/format';
-import { AppInputs } from '../../model';
+import { AppInputs, listNames } from '../../common';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { serverContainer, timeSince } from '../../status/contextQueries';
+import { assessMembers } from '../../status/members/assessMembers';
+import { THRESHOLDS } from '../../status/thresholds';
 
 /**
  * What a step still waits for in an app that has a member health provider. A

@@ -1,9 +1,15 @@
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { createContext } from '../../assess/createContext';
-import { appUidOf } from '../../lib/appUid';
-import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
-import { planRestore } from '../operations/restore/planRestore';
-import { hasTimedOut, isForwardOnly, timeTried } from '../steps/progress';
+import {
+  AppInputs,
+  appUidOf,
+  isForwardOnly,
+  RepairMove,
+  RepairRun,
+  RestoreRequest,
+} from '../../common';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { createContext } from '../../status/createContext';
+import { planRestore } from '../planners/restore/planRestore';
+import { hasTimedOut, timeTried } from '../steps/progress';
 import { awaitNext } from './awaitNext';
 import { describeOomKills, describeResult } from './describeRestore';
 import { awaitApp, failureOf, isCancelledInTime } from './interruptions';

@@ -1,4 +1,4 @@
-import { assessApp } from '../../assess/assessApp';
+import { assessApp } from '../../status/assessApp';
 import {
   onEmptyDir,
   quorumLostInputs,

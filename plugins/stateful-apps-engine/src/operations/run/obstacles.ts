@@ -1,14 +1,14 @@
-import { assessApp } from '../../assess/assessApp';
-import { asSentence } from '../../lib/json';
 import {
   AppInputs,
+  asSentence,
+  FailureMode,
   GuardResult,
   reasonsWith,
   RepairGuard,
   RepairRisk,
   RepairRun,
-} from '../../model';
-import { FailureMode } from '../../model/failureModes';
+} from '../../common';
+import { assessApp } from '../../status/assessApp';
 import { currentStep, dueSince } from '../steps/progress';
 import { isAwaited } from './conditions';
 

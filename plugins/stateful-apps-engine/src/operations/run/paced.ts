@@ -1,8 +1,7 @@
-import { isLive } from '../../assess/contextQueries';
-import { isReady } from '../../assess/identityState';
-import { describeStopping } from '../../assess/rollout/describeStopping';
-import { isSameVersion } from '../../members/consul/versionStep';
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, isSameVersion, RepairRun } from '../../common';
+import { isLive } from '../../status/contextQueries';
+import { isReady } from '../../status/identityState';
+import { describeStopping } from '../../status/rollout/describeStopping';
 import { createOperationCase } from '../facts/OperationCase';
 import { judgePlan } from '../judge/judgePlan';
 import { noOtherActorGuard } from '../judge/prechecks/commonGuards';

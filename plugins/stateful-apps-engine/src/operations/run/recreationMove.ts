@@ -1,4 +1,4 @@
-import { AppInputs, RepairMove, RepairRun } from '../../model';
+import { AppInputs, RepairMove, RepairRun } from '../../common';
 import { requireOperator } from './instructions';
 
 export const HOW_TO_RECREATE =

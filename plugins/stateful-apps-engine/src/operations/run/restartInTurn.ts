@@ -1,6 +1,6 @@
-import { isLive, unknownReason } from '../../assess/contextQueries';
-import { isAvailable, isReady } from '../../assess/identityState';
-import { AppInputs, RepairRun, StatefulSetFacts } from '../../model';
+import { AppInputs, RepairRun, StatefulSetFacts } from '../../common';
+import { isLive, unknownReason } from '../../status/contextQueries';
+import { isAvailable, isReady } from '../../status/identityState';
 import { createOperationCase } from '../facts/OperationCase';
 import { activeSource } from '../facts/sourcePause';
 

@@ -1,18 +1,19 @@
-import { WAITS } from '../../assess/waits/WAITS';
-import { appUidOf } from '../../lib/appUid';
 import {
   AppInputs,
+  appUidOf,
   findOperation,
+  isForwardOnly,
   RepairMove,
   RepairRun,
   RepairStepRun,
   VolumeSwap,
-} from '../../model';
+} from '../../common';
+import { WAITS } from '../../status/waits/WAITS';
 import { createOperationCase } from '../facts/OperationCase';
 import { judgePlan } from '../judge/judgePlan';
-import { unreadGuard } from '../operations/shared/claimGuards';
-import { findSwapBlocker } from '../operations/snapshots/swapBlockers';
-import { hasTimedOut, isForwardOnly, timeTried } from '../steps/progress';
+import { unreadGuard } from '../planners/shared/claimGuards';
+import { findSwapBlocker } from '../planners/snapshots/swapBlockers';
+import { hasTimedOut, timeTried } from '../steps/progress';
 import { describeAbandonedRestore } from './abandonedRestore';
 import { abortHalfway, isAborting } from './abort';
 import { awaitNext } from './awaitNext';

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs } from '../../model';
+import { AppInputs } from '../../common';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';

@@ -1,16 +1,20 @@
-import { isReady } from '../../assess/identityState';
-import { listNames } from '../../lib/format';
-import { AppInputs, RepairMove, RepairRun } from '../../model';
+import {
+  AppInputs,
+  isForwardOnly,
+  listNames,
+  RepairMove,
+  RepairRun,
+  startedChanges,
+} from '../../common';
+import { isReady } from '../../status/identityState';
 import { createOperationCase } from '../facts/OperationCase';
 import { isUp } from '../judge/Round';
-import { isPaced } from '../operations/shared/pacedRollout';
+import { isPaced } from '../planners/shared/pacedRollout';
 import {
   hasTimedOut,
-  isForwardOnly,
   isRecovery,
   isUntouched,
   mayHaveLeader,
-  startedChanges,
   timeTried,
 } from '../steps/progress';
 import { abortEarly, abortHalfway, isAborting, undoAndAbort } from './abort';

@@ -1,7 +1,6 @@
-import { findLosses } from '../../advise/checks/findLosses';
-import { createContext } from '../../assess/createContext';
-import { describeClaims } from '../../lib/format';
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, describeClaims, RepairRun } from '../../common';
+import { createContext } from '../../status/createContext';
+import { findLosses } from '../../status/volumes/findLosses';
 import { isRecovery } from '../steps/progress';
 
 /**

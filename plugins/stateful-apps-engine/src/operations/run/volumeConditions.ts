@@ -1,8 +1,6 @@
-import { conditionOf } from '../../assess/volumes/explainResize';
-import { parseQuantity } from '../../kubernetes/parseQuantity';
-import { listNames } from '../../lib/format';
-import { ClaimFacts } from '../../model';
-import { resizeFailure } from '../operations/volumes/expandVolumes';
+import { ClaimFacts, listNames, parseQuantity } from '../../common';
+import { conditionOf } from '../../status/volumes/explainResize';
+import { resizeFailure } from '../planners/volumes/expandVolumes';
 import { Condition } from './Condition';
 
 /** The kubelet looks for larger volumes about every 90 s. */

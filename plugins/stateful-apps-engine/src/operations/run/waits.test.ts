@@ -5,7 +5,7 @@ import {
   makePending,
   report,
 } from '../../__testUtils__/waits';
-import { assessApp, assessWithClock } from '../../assess/assessApp';
+import { assessApp, assessWithClock } from '../../status/assessApp';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { nextMove } from '../nextMove';

@@ -1,13 +1,13 @@
+import { AppInputs, RepairRun, VolumeSwap } from '../../common';
+import { firstSeen } from '../../status/waits/events';
 import {
   claimEvents,
   findClaimWait,
   findWait,
   timeFailing,
   waitedUntil,
-} from '../../assess/waits/findWait';
-import { firstSeen } from '../../assess/waits/events';
-import { isLasting, WAITS } from '../../assess/waits/WAITS';
-import { AppInputs, RepairRun, VolumeSwap } from '../../model';
+} from '../../status/waits/findWait';
+import { isLasting, WAITS } from '../../status/waits/WAITS';
 import { isAwaited } from './conditions';
 
 /** How long ago an announced wait last held up a pod that the run waits for, in milliseconds. */

@@ -1,5 +1,5 @@
-import { firstAliveServer } from '../../assess/consul/leave';
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, RepairRun } from '../../common';
+import { firstAliveServer } from '../../status/consul/leave';
 
 /**
  * Detects an excluded server that responds, or is alive in gossip, after the

@@ -1,7 +1,7 @@
 import { bringsLossBack } from '../../backups/loss';
-import { AppInputs, RepairRun } from '../../model';
-import { isPartial } from '../operations/restore/restoreSteps';
-import { isUnrestored, startedChanges, stepOf } from '../steps/progress';
+import { AppInputs, RepairRun, startedChanges, stepOf } from '../../common';
+import { isPartial } from '../planners/restore/restoreSteps';
+import { isUnrestored } from '../steps/progress';
 
 /** Enough for a rebuild and several attempts to finish it. */
 const MAX_REBUILDS = 5;

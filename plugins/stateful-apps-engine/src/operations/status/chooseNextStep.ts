@@ -1,7 +1,7 @@
-import { Assessment } from '../../assess/assessApp';
-import { USAGE_LAG_MS } from '../../assess/volumes/usage';
-import { AppVerdict, hasTrait, NextStep, RepairRun } from '../../model';
-import { Leftover } from '../operations/finish/unfinished';
+import { AppVerdict, hasTrait, NextStep, RepairRun } from '../../common';
+import { Assessment } from '../../status/assessApp';
+import { USAGE_LAG_MS } from '../../status/volumes/usage';
+import { Leftover } from '../planners/finish/unfinished';
 import { suggestResync } from './resync';
 import { suggestForStatus } from './suggestions';
 

@@ -1,15 +1,15 @@
-import { Assessment } from '../../assess/assessApp';
-import { evidence } from '../../assess/checks/check';
-import { operatorStep } from '../../assess/checks/nextStep';
-import { OverdueOutage } from '../../assess/history/downtime';
-import { shellCommand } from '../../lib/shell';
 import {
   AppVerdict,
   AppView,
   FailureMode,
   NextStep,
   reasonsWith,
-} from '../../model';
+  shellCommand,
+} from '../../common';
+import { Assessment } from '../../status/assessApp';
+import { evidence } from '../../status/checks/check';
+import { operatorStep } from '../../status/checks/nextStep';
+import { OverdueOutage } from '../../status/history/downtime';
 
 /** The outage is planned, or the facts about it are outdated. */
 const EXEMPT: readonly FailureMode[] = [

@@ -1,22 +1,23 @@
-import { Assessment } from '../../assess/assessApp';
-import { IdentityVerdict } from '../../assess/checks/identity/IdentityCheck';
-import { totalLossOf } from '../../assess/consul/history/losses';
-import { isLossAccepted } from '../../assess/acceptedLoss';
-import { AssessContext, IdentitySlot } from '../../assess/context';
-import { isReady } from '../../assess/identityState';
-import { EXPECTED_DURATIONS } from '../../assess/thresholds';
-import { majorityOf } from '../../lib/majority';
 import {
   FailureMode,
   hasTrait,
+  majorityOf,
   ProbeErrorKind,
   reasonsWith,
   RepairAction,
   RepairRun,
   RepairStepRun,
-} from '../../model';
+  stepOf,
+} from '../../common';
+import { isLossAccepted } from '../../status/acceptedLoss';
+import { Assessment } from '../../status/assessApp';
+import { IdentityVerdict } from '../../status/checks/identity/IdentityCheck';
+import { totalLossOf } from '../../status/consul/history/losses';
+import { AssessContext, IdentitySlot } from '../../status/context';
+import { isReady } from '../../status/identityState';
+import { EXPECTED_DURATIONS } from '../../status/thresholds';
 import { Effect } from '../steps/effects';
-import { isRecovery, stepOf } from '../steps/progress';
+import { isRecovery } from '../steps/progress';
 import { effectsOf, STEPS } from '../steps/STEPS';
 
 /** How much later than the runner another backend replica can see the result of a step. */

@@ -1,21 +1,18 @@
-import { asSentence } from '../../lib/json';
 import {
   AppInputs,
   AppView,
+  asSentence,
   hasTrait,
+  isForwardOnly,
   RepairAction,
   RepairNote,
   RepairRun,
-} from '../../model';
+  stepOf,
+} from '../../common';
 import { PLANNERS } from '../plan/planners';
 import { isAborting } from '../run/abort';
 import { timeNotCopied, timeSinceWait } from '../run/waits';
-import {
-  currentStep,
-  dueSince,
-  isForwardOnly,
-  stepOf,
-} from '../steps/progress';
+import { currentStep, dueSince } from '../steps/progress';
 import { STEPS } from '../steps/STEPS';
 
 /** What a run is doing, as the start of a sentence. */

@@ -1,6 +1,6 @@
 import { loadFixture } from '../../__fixtures__';
-import { ANNOTATION_MACHINES_OFF } from '../../annotations';
-import { assessWithClock } from '../../assess/assessApp';
+import { ANNOTATION_MACHINES_OFF } from '../../common';
+import { assessWithClock } from '../../status/assessApp';
 import { withOperation } from './withOperation';
 
 const LONG_AGO = '2026-01-01T00:00:00Z';

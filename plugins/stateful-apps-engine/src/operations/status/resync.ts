@@ -1,10 +1,9 @@
-import { Assessment } from '../../assess/assessApp';
-import { isLive } from '../../assess/contextQueries';
-import { createContext } from '../../assess/createContext';
-import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
-import { RepairRequest } from '../../model';
+import { offerRepairs, RepairRequest } from '../../common';
+import { Assessment } from '../../status/assessApp';
+import { isLive } from '../../status/contextQueries';
+import { createContext } from '../../status/createContext';
+import { pinnedNodes } from '../../status/volumes/nodeAffinity';
 import { findLostHost } from '../facts/fencing/lostHosts';
-import { offerRepairs } from '../plan/offerRepairs';
 
 /**
  * Suggests resyncing each Consul server whose local volume is on a node that was

@@ -2,17 +2,17 @@ import {
   AppInputs,
   AppView,
   GuardResult,
+  offerRepairs,
+  offerVolumeOperations,
   RepairGuard,
   RepairKind,
   RepairPlan,
   RepairRequest,
   RepairRun,
-} from '../../model';
-import { repeatOf } from '../operations/finish/unfinished';
-import { offerRepairs } from '../plan/offerRepairs';
-import { offerVolumeOperations } from '../plan/offerVolumeOperations';
+  startedChanges,
+} from '../../common';
+import { repeatOf } from '../planners/finish/unfinished';
 import { planRepair } from '../planRepair';
-import { startedChanges } from '../steps/progress';
 
 /** The operation that answers a reason of an app or a replica. */
 const REMEDIES = new Map<string, RepairKind>([

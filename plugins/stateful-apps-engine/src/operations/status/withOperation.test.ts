@@ -1,8 +1,8 @@
 import { loadFixture } from '../../__fixtures__';
 import { readRecording } from '../../__testUtils__/readRecording';
-import { advise } from '../../advise/advise';
-import { LABEL_HELD } from '../../annotations';
-import { assessWithClock } from '../../assess/assessApp';
+import { LABEL_HELD } from '../../common';
+import { advise } from '../../recommendations/advise';
+import { assessWithClock } from '../../status/assessApp';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';

@@ -1,12 +1,5 @@
-import { Assessment } from '../../assess/assessApp';
-import { evidence } from '../../assess/checks/check';
-import { nextStep, operatorStep } from '../../assess/checks/nextStep';
-import { createContext } from '../../assess/createContext';
-import { describeStopping } from '../../assess/rollout/describeStopping';
-import { THRESHOLDS } from '../../assess/thresholds';
-import { appUidOf } from '../../lib/appUid';
-import { wholeSeconds } from '../../lib/format';
 import {
+  appUidOf,
   AppVerdict,
   AppView,
   hasTrait,
@@ -14,15 +7,22 @@ import {
   isWorse,
   OperationView,
   RepairRun,
-} from '../../model';
+  wholeSeconds,
+} from '../../common';
+import { Assessment } from '../../status/assessApp';
+import { evidence } from '../../status/checks/check';
+import { nextStep, operatorStep } from '../../status/checks/nextStep';
+import { createContext } from '../../status/createContext';
+import { describeStopping } from '../../status/rollout/describeStopping';
+import { THRESHOLDS } from '../../status/thresholds';
 import {
   blockedClients,
   findLeftover,
   Leftover,
   leftPartition,
   leftPods,
-} from '../operations/finish/unfinished';
-import { blockedServices } from '../operations/quorum/steps/clients';
+} from '../planners/finish/unfinished';
+import { blockedServices } from '../planners/quorum/steps/clients';
 import { describeWait } from '../run/waits';
 import { currentStep } from '../steps/progress';
 import { Activity } from './activity';

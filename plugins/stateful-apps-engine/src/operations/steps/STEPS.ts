@@ -1,5 +1,5 @@
-import { AssessContext } from '../../assess/context';
-import { RepairAction, RepairStep } from '../../model';
+import { RepairAction, RepairStep } from '../../common';
+import { AssessContext } from '../../status/context';
 import { BACKUP_STEPS } from './definitions/backups';
 import { CONSUL_STEPS } from './definitions/consul';
 import { POD_STEPS } from './definitions/pods';

@@ -1,6 +1,5 @@
-import { completedSet } from '../../assess/createContext';
-import { AppInputs, RepairAction, RepairPlan } from '../../model';
-import { ConsulRight } from './definitions/permissions';
+import { AppInputs, ConsulRight, RepairAction, RepairPlan } from '../../common';
+import { completedSet } from '../../status/createContext';
 import { STEPS } from './STEPS';
 
 function rightsOf({ type }: RepairAction): readonly ConsulRight[] {

@@ -1,4 +1,4 @@
-import { AssessContext } from '../../assess/context';
+import { AssessContext } from '../../status/context';
 
 /**
  * What an action does to an app's pods and data.

@@ -1,4 +1,4 @@
-import { AppInputs, PodPin, RepairAction, ServerPin } from '../../model';
+import { AppInputs, PodPin, RepairAction, ServerPin } from '../../common';
 
 /** Every pod and process that an action targets. */
 export function pinsOf(

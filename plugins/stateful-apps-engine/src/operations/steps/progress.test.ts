@@ -1,4 +1,4 @@
-import { canStopWaiting } from './progress';
+import { canStopWaiting } from '../../common';
 
 it('lets a waiting run stop only after all steps that return the data', () => {
   const done = { outcome: 'done' };

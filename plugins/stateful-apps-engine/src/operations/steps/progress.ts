@@ -1,21 +1,11 @@
 import {
   AppInputs,
-  RepairAction,
   RepairRun,
   RepairStepRun,
   ServerPin,
-} from '../../model';
-import { CHANGES_NOTHING } from './changesNothing';
+  stepOf,
+} from '../../common';
 import { describePinChange, findChangedPin } from './pins';
-
-/** The sentences of the started steps that change something. */
-export function startedChanges({ plan, steps }: RepairRun): string[] {
-  return plan.steps.flatMap(({ action, sentence }, index) =>
-    steps[index].startedAt && (!action || !(action.type in CHANGES_NOTHING))
-      ? [sentence]
-      : [],
-  );
-}
 
 /** When a step became due: the end of the previous step. */
 export function dueSince({ steps, approvedAt }: RepairRun, step: number) {
@@ -52,20 +42,6 @@ export function timeTried(
   workedMs: number,
 ): number {
   return startedAt ? workedSince(Date.parse(startedAt), inputs, workedMs) : 0;
-}
-
-/**
- * Whether the point of no return has started, so the repair may already have
- * made irreversible changes. Giving up dead hosts changes no surviving server,
- * so a repair is still checked again, and can still stop, after that step.
- */
-export function isForwardOnly({ plan, steps }: RepairRun): boolean {
-  return plan.steps.some(
-    ({ isPointOfNoReturn, action }, index) =>
-      isPointOfNoReturn &&
-      action?.type !== 'give-up-hosts' &&
-      steps[index].startedAt !== undefined,
-  );
 }
 
 /**
@@ -145,43 +121,6 @@ export function isRecovery({
     ['quorum', 'form-cluster'].includes(request.repair) ||
     plan.steps.some(it => it.action?.type === 'restore-snapshot')
   );
-}
-
-/** Until these steps are done, the data or the StatefulSet is not back. */
-const MUST_FINISH: ReadonlyArray<RepairAction['type']> = [
-  'recover-peers',
-  'restore-snapshot',
-  'release-clients',
-  'swap-volumes',
-  'settle-volumes',
-  'recreate-set',
-];
-
-/** Whether a run that is past its point of no return only waits, and can end without harm. */
-export function canStopWaiting({
-  request,
-  plan,
-  steps,
-  why,
-}: RepairRun): boolean {
-  return (
-    why !== undefined &&
-    request.repair !== 'restore' &&
-    plan.steps.every(
-      ({ action }, index) =>
-        steps[index].outcome || !action || !MUST_FINISH.includes(action.type),
-    )
-  );
-}
-
-/** The progress of the first step with one of these actions. */
-export function stepOf(
-  { plan, steps }: RepairRun,
-  ...types: Array<RepairAction['type']>
-): RepairStepRun | undefined {
-  return steps[
-    plan.steps.findIndex(({ action }) => action && types.includes(action.type))
-  ];
 }
 
 /** The index of the step that is due or that failed. After the end, of the last step. */

@@ -1,4 +1,4 @@
-import { ConsulOperation } from './ConsulOperation';
+import { ConsulOperation } from '../../common';
 
 /**
  * The path and query of each operation. No other path is requested. The Raft

@@ -1,6 +1,5 @@
-import { ProbeError } from '../../model';
+import { ConsulOperation, isTokenRejection, ProbeError } from '../../common';
 import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
-import { ConsulOperation } from './ConsulOperation';
 
 const SETTING = 'statefulApps.clusters[].consul';
 
@@ -20,11 +19,6 @@ const ACL_RULES: Readonly<Record<ConsulOperation, string>> = {
   'consul-autopilot-configuration': 'operator:read',
   'consul-ca-roots': 'none',
 };
-
-/** Whether Consul responded that it does not know a token. `readRejection` decides what that means. @internal */
-export function isTokenRejection(response: string): boolean {
-  return /ACL not found|token does not exist/i.test(response);
-}
 
 function messageFor(
   rule: string,

@@ -4,9 +4,10 @@ import {
   asList,
   asRecord,
   asTimestamp,
-} from '../../lib/json';
-import { AutopilotServerFacts, ConsulProbe } from '../../model';
-import { parseGoDuration } from './values';
+  AutopilotServerFacts,
+  ConsulProbe,
+  parseGoDuration,
+} from '../../common';
 
 /** `operator/autopilot/configuration`. */
 export function parseAutopilotConfiguration(

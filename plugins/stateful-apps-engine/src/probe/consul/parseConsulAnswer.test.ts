@@ -1,8 +1,8 @@
+import fc from 'fast-check';
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import fc from 'fast-check';
+import { ConsulOperation } from '../../common';
 import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
-import { ConsulOperation } from './ConsulOperation';
 import { parseConsulAnswer } from './parseConsulAnswer';
 
 const OPERATIONS = Object.keys(CONSUL_ENDPOINTS) as ConsulOperation[];

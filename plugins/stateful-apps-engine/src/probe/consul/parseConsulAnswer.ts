@@ -1,10 +1,15 @@
-import { asIdentifier, asRecord, asSentence } from '../../lib/json';
-import { cleanText } from '../../lib/text';
-import { ConsulProbe, ProbeError } from '../../model';
+import {
+  asIdentifier,
+  asRecord,
+  asSentence,
+  cleanText,
+  ConsulOperation,
+  ConsulProbe,
+  ProbeError,
+} from '../../common';
 import { bodyText, readProxyFailure } from '../proxyFailure';
 import { aclError } from './aclError';
 import { CONSUL_ENDPOINTS } from './CONSUL_ENDPOINTS';
-import { ConsulOperation } from './ConsulOperation';
 import {
   parseAutopilotConfiguration,
   parseAutopilotHealth,

@@ -1,6 +1,12 @@
-import { asIdentifier, asInteger, asRecord, asText } from '../../lib/json';
-import { ConsulMemberFacts, ConsulProbe } from '../../model';
-import { parseBuild } from './values';
+import {
+  asIdentifier,
+  asInteger,
+  asRecord,
+  asText,
+  ConsulMemberFacts,
+  ConsulProbe,
+  parseBuild,
+} from '../../common';
 
 const MEMBERS = 1000;
 /** Indexed by Serf's status code. */

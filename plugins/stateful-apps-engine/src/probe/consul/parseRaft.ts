@@ -5,8 +5,9 @@ import {
   asName,
   asRecord,
   asText,
-} from '../../lib/json';
-import { ConsulProbe, RaftServerFacts } from '../../model';
+  ConsulProbe,
+  RaftServerFacts,
+} from '../../common';
 
 /** `status/leader`: `"ip:port"`, `""` without a leader. */
 export function parseLeader(

@@ -5,10 +5,14 @@ import {
   asList,
   asRecord,
   asText,
-} from '../../lib/json';
-import { ConsulConfigFacts, ConsulProbe, RaftStatsFacts } from '../../model';
+  ConsulConfigFacts,
+  ConsulProbe,
+  parseBuild,
+  parseGoDuration,
+  RaftStatsFacts,
+  redactJoinAddress,
+} from '../../common';
 import { parseLeader } from './parseRaft';
-import { parseBuild, parseGoDuration, redactJoinAddress } from './values';
 
 const ADDRESSES = 64;
 const ADDRESS_LENGTH = 128;

@@ -1,8 +1,13 @@
-import { parse } from 'yaml';
 import { jsonPatch, strategicMergePatch } from 'practice-cluster';
+import { parse } from 'yaml';
 import { loadManifest } from '../../__fixtures__/loadManifest';
-import { projectObject } from '../../kubernetes/projectObject';
-import { AdvicePatch, AppInputs, RESOURCE_NAMES, WebProbe } from '../../model';
+import {
+  AdvicePatch,
+  AppInputs,
+  projectObject,
+  RESOURCE_NAMES,
+  WebProbe,
+} from '../../common';
 
 const NAMESPACE = 'course';
 const NOW = '2026-11-22T10:00:00Z';

@@ -1,4 +1,4 @@
-import { AdviceItem, AdviceReason } from '../../model';
+import { AdviceItem, AdviceReason } from '../../common';
 import { advise } from '../advise';
 import { AppObjects } from './AppObjects';
 

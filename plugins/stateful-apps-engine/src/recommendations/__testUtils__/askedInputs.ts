@@ -1,4 +1,4 @@
-import { AppInputs, ConsulConfigFacts, ConsulProbe } from '../../model';
+import { AppInputs, ConsulConfigFacts, ConsulProbe } from '../../common';
 import { AppObjects } from './AppObjects';
 
 /** The app of a manifest, with three servers that report this configuration. */

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { Advice, AppInputs } from '../../model';
+import { Advice, AppInputs } from '../../common';
 import { advise } from '../advise';
 
 /** Recommendations for three servers with a strict zone spread. */

@@ -1,15 +1,11 @@
-import { evidence } from '../../assess/checks/check';
-import { hasData, unknownReason } from '../../assess/contextQueries';
-import { separationOf, sharedNodes } from '../../assess/placement/placement';
-import { coveringBudgets } from '../../assess/replication/selectors';
-import {
-  dataSurvival,
-  hasUnlocatedData,
-  isClearedWithPod,
-} from '../../assess/volumes/dataSurvival';
-import { volumeViews } from '../../assess/volumes/volumeViews';
-import { isOpaque, isUnpaced } from '../../assess/workload';
+import { dataSurvival, hasUnlocatedData, isClearedWithPod } from '../../common';
 import { findPlacement } from '../../forecast/placement';
+import { evidence } from '../../status/checks/check';
+import { hasData, unknownReason } from '../../status/contextQueries';
+import { separationOf, sharedNodes } from '../../status/placement/placement';
+import { coveringBudgets } from '../../status/replication/selectors';
+import { volumeViews } from '../../status/volumes/volumeViews';
+import { isOpaque, isUnpaced } from '../../status/workload';
 import { AdviceCase, AdviceCheck, PatchPlan } from '../AdviceCheck';
 import { patchFields, patchTemplate } from '../patch';
 import { describeRolloutEffect, isReplicated } from '../replicaHelpers';

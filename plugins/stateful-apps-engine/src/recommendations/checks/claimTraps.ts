@@ -1,9 +1,7 @@
-import { evidence } from '../../assess/checks/check';
-import { adviseRecreation } from '../../assess/source/adviseRecreation';
-import {
-  namedClaims,
-  sharedDataVolume,
-} from '../../assess/volumes/sharedVolumes';
+import { namedClaims } from '../../common';
+import { evidence } from '../../status/checks/check';
+import { adviseRecreation } from '../../status/source/adviseRecreation';
+import { sharedDataVolume } from '../../status/volumes/sharedVolumes';
 import { AdviceCheck } from '../AdviceCheck';
 
 /**

@@ -5,9 +5,9 @@ import {
   refusalOf,
 } from '../../__testUtils__/chartApp';
 import { patroniApp } from '../../__testUtils__/patroniApp';
+import { withSnapshots } from '../../operations/__testUtils__/withSnapshots';
+import { planRepair } from '../../operations/planRepair';
 import { loadFixture } from '../../testUtils';
-import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
-import { planRepair } from '../../repair/planRepair';
 import { advise, overviewOf } from '../advise';
 
 const SAVED = '2026-11-21T00:00:00Z';

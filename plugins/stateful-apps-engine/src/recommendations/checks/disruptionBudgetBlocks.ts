@@ -1,7 +1,6 @@
-import { evidence } from '../../assess/checks/check';
-import { describeFailedCount, permanentLimit } from '../../assess/workload';
-import { matchesLabels } from '../../lib/labels';
-import { shellCommand } from '../../lib/shell';
+import { matchesLabels, shellCommand } from '../../common';
+import { evidence } from '../../status/checks/check';
+import { describeFailedCount, permanentLimit } from '../../status/workload';
 import { AdviceCheck } from '../AdviceCheck';
 
 const RISK =

@@ -1,12 +1,9 @@
-import { evidence } from '../../assess/checks/check';
-import { withPrecautions } from '../../assess/source/adviseRecreation';
-import {
-  isClearedWithPod,
-  nameVolumes,
-} from '../../assess/volumes/dataSurvival';
-import { scratchHint } from '../../assess/volumes/scratchHint';
-import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
+import { isClearedWithPod, nameVolumes } from '../../common';
 import { hostPathsLeftBy } from '../../forecast/hostPaths';
+import { evidence } from '../../status/checks/check';
+import { withPrecautions } from '../../status/source/adviseRecreation';
+import { scratchHint } from '../../status/volumes/scratchHint';
+import { isDataInferred, volumeViews } from '../../status/volumes/volumeViews';
 import { AdviceCase, AdviceFinding } from '../AdviceCheck';
 
 /**

@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/check';
-import { assessMembers } from '../../assess/members/assessMembers';
-import { dataWithFewCopies, nameData } from '../../assess/members/memberData';
+import { evidence } from '../../status/checks/check';
+import { assessMembers } from '../../status/members/assessMembers';
+import { dataWithFewCopies, nameData } from '../../status/members/memberData';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** The fewest copies that keep a majority after one failure. */

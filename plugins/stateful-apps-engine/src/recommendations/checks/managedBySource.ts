@@ -1,6 +1,10 @@
-import { findSource } from '../../assess/source/findSource';
+import {
+  beforeArgoPause,
+  describeSource,
+  pauseCommand,
+} from '../../status/source/describeSource';
+import { findSource } from '../../status/source/findSource';
 import { AdviceCheck } from '../AdviceCheck';
-import { beforeArgoPause, describeSource, pauseCommand } from '../source';
 
 /**
  * Argo CD, Flux, Helm or an operator manages the StatefulSet and reverts

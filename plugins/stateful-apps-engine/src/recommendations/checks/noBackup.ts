@@ -1,12 +1,15 @@
-import { ANNOTATION_BACKUP_SCHEDULE } from '../../annotations';
-import { evidence } from '../../assess/checks/check';
+import {
+  annotateCommand,
+  ANNOTATION_BACKUP_SCHEDULE,
+  quote,
+  shellCommand,
+} from '../../common';
+import { evidence } from '../../status/checks/check';
 import {
   annotatedSchedule,
   protectionOf,
   whyNotSchedulable,
-} from '../../assess/protection/protectionOf';
-import { annotateCommand } from '../../kubernetes/annotateCommand';
-import { quote, shellCommand } from '../../lib/shell';
+} from '../../status/protection/protectionOf';
 import { AdviceCase, AdviceCheck, AdviceFinding } from '../AdviceCheck';
 import { execConsul } from '../consul/execConsul';
 

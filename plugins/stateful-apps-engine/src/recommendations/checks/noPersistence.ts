@@ -1,10 +1,9 @@
-import { evidence } from '../../assess/checks/check';
-import { restartsAfterExit } from '../../assess/identityState';
-import { adviseRecreation } from '../../assess/source/adviseRecreation';
-import { coveringMount, hiddenMount } from '../../assess/volumes/dataLocation';
-import { isDataInferred } from '../../assess/volumes/volumeViews';
-import { majorityOf } from '../../lib/majority';
-import { DataDirectory } from '../../model';
+import { DataDirectory, majorityOf } from '../../common';
+import { evidence } from '../../status/checks/check';
+import { restartsAfterExit } from '../../status/identityState';
+import { adviseRecreation } from '../../status/source/adviseRecreation';
+import { coveringMount, hiddenMount } from '../../status/volumes/dataLocation';
+import { isDataInferred } from '../../status/volumes/volumeViews';
 import {
   AdviceCase,
   AdviceCheck,

@@ -1,8 +1,11 @@
-import { evidence } from '../../assess/checks/check';
-import { lastRecoveryCheck } from '../../assess/consul/chartAccess';
-import { isPolicyDenial } from '../../kubernetes/admission';
-import { listNames } from '../../lib/format';
-import { RECOVERY_NAMES, RecoveryCheck } from '../../model';
+import {
+  isPolicyDenial,
+  listNames,
+  RECOVERY_NAMES,
+  RecoveryCheck,
+} from '../../common';
+import { evidence } from '../../status/checks/check';
+import { lastRecoveryCheck } from '../../status/consul/chartAccess';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** Which recoveries are or may be blocked, and each obstacle once with its fix. `undefined` if none is. */

@@ -1,6 +1,6 @@
-import { evidence } from '../../assess/checks/check';
-import { hasData, unknownReason } from '../../assess/contextQueries';
-import { isOpaque } from '../../assess/workload';
+import { evidence } from '../../status/checks/check';
+import { hasData, unknownReason } from '../../status/contextQueries';
+import { isOpaque } from '../../status/workload';
 import { AdviceCheck } from '../AdviceCheck';
 
 /**

@@ -1,12 +1,12 @@
-import { advise } from '../advise';
-import { underSource } from '../../lib/__testUtils__/underSource';
-import { managedApp } from '../../repair/__testUtils__/managedApp';
-import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
-import { loadFixture } from '../../testUtils';
+import { underSource } from '../../__testUtils__/underSource';
+import { managedApp } from '../../operations/__testUtils__/managedApp';
+import { withSnapshots } from '../../operations/__testUtils__/withSnapshots';
 import {
   findReplacedClaims,
   nextClaimRecord,
-} from '../../assess/volumes/claimRecord';
+} from '../../status/volumes/claimRecord';
+import { loadFixture } from '../../testUtils';
+import { advise } from '../advise';
 
 const RETURNED = '2026-11-22T09:00:00Z';
 const ALL = 'PVCs data-db-0, data-db-1, data-db-2 were replaced by empty ones.';

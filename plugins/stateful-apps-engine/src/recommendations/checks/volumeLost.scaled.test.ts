@@ -1,6 +1,6 @@
 import { chartApp, makeUnready } from '../../__testUtils__/chartApp';
-import { nextHistory } from '../../assess/history/history';
-import { AppInputs } from '../../model';
+import { AppInputs } from '../../common';
+import { nextHistory } from '../../status/history/history';
 import { advise } from '../advise';
 
 let app: AppInputs;

@@ -1,25 +1,33 @@
-import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../../annotations';
-import { evidence } from '../../assess/checks/check';
-import { acceptLossCommand } from '../../assess/consul/checks/recreated';
-import { AssessContext } from '../../assess/context';
-import { isLive } from '../../assess/contextQueries';
-import { mayReplicate } from '../../assess/replication/description';
-import { sharingSiblings } from '../../assess/replication/siblings';
-import { restoreRequest } from '../../assess/volumes/lostData';
+import {
+  ANNOTATION_DISMISSED_RECOMMENDATIONS,
+  describeClaims,
+  RepairRequest,
+  setNameOf,
+  VolumeSnapshotFacts,
+} from '../../common';
+import { evidence } from '../../status/checks/check';
+import { acceptLossCommand } from '../../status/consul/checks/recreated';
+import { AssessContext } from '../../status/context';
+import { isLive } from '../../status/contextQueries';
+import { mayReplicate } from '../../status/replication/description';
+import { sharingSiblings } from '../../status/replication/siblings';
+import {
+  findLosses,
+  hadSource,
+  isDismissed,
+  Loss,
+} from '../../status/volumes/findLosses';
+import { restoreRequest } from '../../status/volumes/lostData';
 import {
   describeForeignOrigin,
   findForeignSnapshot,
   newestFirst,
   replicaOfClaim,
-  setNameOf,
   usableSnapshots,
   whyNeverRestored,
-} from '../../assess/volumes/snapshots';
-import { appearsToVote } from '../../assess/workload';
-import { describeClaims } from '../../lib/format';
-import { RepairRequest, VolumeSnapshotFacts } from '../../model';
+} from '../../status/volumes/snapshots';
+import { appearsToVote } from '../../status/workload';
 import { AdviceCheck } from '../AdviceCheck';
-import { findLosses, hadSource, Loss } from './findLosses';
 
 const SHOWN = 4;
 
@@ -54,12 +62,6 @@ function withoutOwnSnapshot(
   return found && !whyNeverRestored(context.set)
     ? `Snapshot ${setNameOf(found)} may have the data. It is from ${describeForeignOrigin(context.set)} Restoring this one requires the permission stateful-apps.snapshot.download. Otherwise restore the data from your own backup.`
     : 'No snapshot can bring it back here. Restore the data from your own backup.';
-}
-
-/** A dismissal on the PVC ends with that PVC, so it hides no later loss. */
-export function isDismissed({ claim }: Loss): boolean {
-  const codes = claim?.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS];
-  return /volume[-_]?lost/i.test(codes ?? '');
 }
 
 /** A replica's PVC is gone or was replaced by an empty one, which its pod's readiness does not show. */

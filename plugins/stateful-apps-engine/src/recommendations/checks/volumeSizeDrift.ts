@@ -1,25 +1,9 @@
-import { evidence } from '../../assess/checks/check';
-import { AssessContext } from '../../assess/context';
-import { adviseRecreation } from '../../assess/source/adviseRecreation';
-import { findSource } from '../../assess/source/findSource';
-import { findSizeDrift } from '../../assess/volumes/sizeDrift';
-import { sizeText } from '../../assess/volumes/wording';
+import { sizeText } from '../../common';
+import { adviseAlignment } from '../../operations/planners/volumes/adviseAlignment';
+import { evidence } from '../../status/checks/check';
+import { findSizeDrift } from '../../status/volumes/sizeDrift';
 import { AdviceCheck } from '../AdviceCheck';
 import { patchFields } from '../patch';
-
-/** How to give the PVC template the size of the expanded volumes. */
-export function adviseAlignment(context: AssessContext): string {
-  const { sentence } = adviseRecreation(
-    context,
-    findSource(context.set)
-      ? 'Do not change only the size in the source: the sync would fail, and forcing it can delete the pods. If the source lacks anything in the live pod template, such as the annotation of a restart, all pods are replaced. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
-      : 'Recreate the StatefulSet with --cascade=orphan and the new size. No pod restarts.',
-  );
-  const { owner } = context.set;
-  return owner
-    ? `Aligning the template requires a new StatefulSet. ${sentence} After you change the size in ${owner.kind} ${owner.name}, check its conditions: an operator may reject a size that the PVCs already have, and then apply no further change.`
-    : `Aligning the template is optional, and requires a new StatefulSet. ${sentence}`;
-}
 
 /** PVCs whose size differs from `volumeClaimTemplates`, in either direction. */
 export const volumeSizeDrift: AdviceCheck = {

@@ -1,8 +1,7 @@
-import { ANNOTATION_SAME_PAGE } from '../../annotations';
-import { evidence } from '../../assess/checks/check';
-import { coveringMount } from '../../assess/volumes/dataLocation';
-import { assessPages, expectsIndex } from '../../assess/web';
-import { shellCommand } from '../../lib/shell';
+import { ANNOTATION_SAME_PAGE, shellCommand } from '../../common';
+import { evidence } from '../../status/checks/check';
+import { coveringMount } from '../../status/volumes/dataLocation';
+import { assessPages, expectsIndex } from '../../status/web';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 
 /**

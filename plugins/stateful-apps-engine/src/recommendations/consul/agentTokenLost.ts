@@ -1,13 +1,15 @@
-import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../../annotations';
-import { evidence } from '../../assess/checks/check';
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { rerunJobStep } from '../../assess/consul/helmChart';
-import { startedEmpty } from '../../assess/volumes/lostData';
-import { describeClaims } from '../../lib/format';
-import { shellCommand } from '../../lib/shell';
-import { keepsAgentTokenOnPvc } from '../../repair/judge/chartTasks';
+import {
+  ANNOTATION_DISMISSED_RECOMMENDATIONS,
+  describeClaims,
+  shellCommand,
+} from '../../common';
+import { keepsAgentTokenOnPvc } from '../../operations/judge/chartTasks';
+import { evidence } from '../../status/checks/check';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { rerunJobStep } from '../../status/consul/helmChart';
+import { replacements } from '../../status/volumes/findLosses';
+import { startedEmpty } from '../../status/volumes/lostData';
 import { AdviceCheck } from '../AdviceCheck';
-import { replacements } from '../checks/findLosses';
 
 /** Consul does not report whether an agent has a token, so the recommendation ends by itself. */
 const REPORTED_MS = 24 * 3_600_000;

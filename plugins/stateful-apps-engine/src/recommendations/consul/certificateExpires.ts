@@ -1,10 +1,5 @@
-import {
-  findCertificate,
-  RENEWAL_MS,
-  renewalStep,
-} from '../../assess/consul/certificates';
-import { listFirst } from '../../lib/format';
-import { asSentence } from '../../lib/json';
+import { asSentence, listFirst, RENEWAL_MS } from '../../common';
+import { findCertificate, renewalStep } from '../../status/consul/certificates';
 import { AdviceCheck } from '../AdviceCheck';
 
 /**

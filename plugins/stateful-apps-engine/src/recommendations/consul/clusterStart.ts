@@ -1,15 +1,15 @@
-import { evidence } from '../../assess/checks/check';
-import { assessConsul } from '../../assess/consul/assessConsul';
+import { evidence } from '../../status/checks/check';
+import { assessConsul } from '../../status/consul/assessConsul';
 import {
   joinFix,
   joinTargets,
   outsideJoins,
-} from '../../assess/consul/joinTargets';
-import { observeAgent } from '../../assess/consul/observeAgent';
+} from '../../status/consul/joinTargets';
+import { observeAgent } from '../../status/consul/observeAgent';
 import {
   adviseRecreation,
   RECREATE_AROUND_PODS,
-} from '../../assess/source/adviseRecreation';
+} from '../../status/source/adviseRecreation';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { addArgument, patchFields, patchTemplate } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';

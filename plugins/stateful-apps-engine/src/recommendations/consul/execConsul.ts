@@ -1,9 +1,9 @@
-import { execCommand } from '../../lib/shell';
+import { execCommand } from '../../common';
 import {
   consulCli,
   execWithToken,
-} from '../../repair/operations/shared/consulCommands';
-import { usesAcls } from '../../repair/steps/aclPermissions';
+} from '../../operations/planners/shared/consulCommands';
+import { usesAcls } from '../../operations/steps/aclPermissions';
 import { AdviceCase } from '../AdviceCheck';
 
 /** Whether a command needs the operator's token, because the container has none. */

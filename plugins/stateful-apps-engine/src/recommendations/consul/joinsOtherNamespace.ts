@@ -1,7 +1,8 @@
-import { evidence } from '../../assess/checks/check';
-import { ArgumentFacts, ConsulTraits } from '../../model';
+import { ArgumentFacts, ConsulTraits } from '../../common';
+import { changeArgument } from '../../operations/steps/writes/changeArgument';
+import { evidence } from '../../status/checks/check';
 import { AdviceCheck } from '../AdviceCheck';
-import { changeArgument, patchFields } from '../patch';
+import { patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';
 
 /** The `retry-join` argument, changed to the StatefulSet's namespace. */

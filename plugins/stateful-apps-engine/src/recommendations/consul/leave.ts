@@ -1,5 +1,6 @@
-import { evidence } from '../../assess/checks/check';
-import { LEAVE_SECONDS, leaveFailureReasons } from '../../assess/consul/leave';
+import { LEAVE_SECONDS } from '../../common';
+import { evidence } from '../../status/checks/check';
+import { leaveFailureReasons } from '../../status/consul/leave';
 import { AdviceCheck } from '../AdviceCheck';
 import {
   leaveOnTerminate,

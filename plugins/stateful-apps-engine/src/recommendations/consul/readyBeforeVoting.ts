@@ -1,14 +1,13 @@
-import { evidence } from '../../assess/checks/check';
-import { joinTargets } from '../../assess/consul/joinTargets';
-import { isReadReplica } from '../../assess/consul/outsideServers';
-import { missingAccess } from '../../assess/consul/serverView';
-import { isOurs } from '../../create/preflight/existingObjects';
+import { delayProbe, isOurs, voterProbe } from '../../common';
 import {
   isReadyWhenRecovered,
   secondsToVote,
 } from '../../forecast/replicaFacts';
-import { delayProbe, voterProbe } from '../../members/consul/voterProbe';
-import { consulCli } from '../../repair/operations/shared/consulCommands';
+import { consulCli } from '../../operations/planners/shared/consulCommands';
+import { evidence } from '../../status/checks/check';
+import { joinTargets } from '../../status/consul/joinTargets';
+import { isReadReplica } from '../../status/consul/outsideServers';
+import { missingAccess } from '../../status/consul/serverView';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { patchTemplate } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';

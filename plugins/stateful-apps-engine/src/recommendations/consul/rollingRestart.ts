@@ -1,11 +1,11 @@
-import { assessConsul } from '../../assess/consul/assessConsul';
-import { missingAccess } from '../../assess/consul/serverView';
 import {
   execCommand,
   patchSpecCommand,
   quote,
   shellCommand,
-} from '../../lib/shell';
+} from '../../common';
+import { assessConsul } from '../../status/consul/assessConsul';
+import { missingAccess } from '../../status/consul/serverView';
 import { AdviceCase, PatchPlan } from '../AdviceCheck';
 import { podNameArguments } from '../replicaHelpers';
 

@@ -1,11 +1,12 @@
-import { evidence } from '../../assess/checks/check';
-import { outsideJoins } from '../../assess/consul/joinTargets';
-import { AssessContext } from '../../assess/context';
-import { majorityOf } from '../../lib/majority';
-import { shellCommand } from '../../lib/shell';
-import { ConsulTraits } from '../../model';
+import { majorityOf } from '../../common';
+import {
+  bootstrapExpectPatch,
+  probeCountCommands,
+} from '../../operations/planners/quorum/steps/bootstrapExpect';
+import { evidence } from '../../status/checks/check';
+import { outsideJoins } from '../../status/consul/joinTargets';
 import { AdviceCheck } from '../AdviceCheck';
-import { addArgument, changeArgument, patchFields } from '../patch';
+import { addArgument, patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';
 import { lacksBootstrapExpect } from './clusterStart';
 import { execConsul, needsToken } from './execConsul';
@@ -13,33 +14,6 @@ import { execConsul, needsToken } from './execConsul';
 /** For example "1 server", "2 servers". */
 export function formatServerCount(count: number): string {
   return count === 1 ? '1 server' : `${count} servers`;
-}
-
-/**
- * Patch operations that set `bootstrap-expect`. Empty if the value is not a
- * separate argument.
- */
-export function bootstrapExpectPatch(
-  consul: ConsulTraits,
-  servers: number,
-): object[] {
-  const argument = consul.bootstrapExpect;
-  if (!argument || !/\d+$/.test(argument.value)) return [];
-  const value = argument.value.replace(/\d+$/, String(servers));
-  return changeArgument(consul, argument, value);
-}
-
-/** Servers that start only after others are ready also have their number in the voter probe. */
-export function probeCountCommands({ set, inputs }: AssessContext): string[] {
-  const formsUnready =
-    set.podManagementPolicy === 'Parallel' &&
-    inputs.service?.publishNotReadyAddresses;
-  const edit = String.raw`s/(alive\\" -lt )[0-9]+/\1${set.replicas}/`;
-  return set.app.consul?.waitsForVote && !formsUnready
-    ? [
-        shellCommand`kubectl -n ${set.namespace} get statefulset ${set.name} -o json | sed -E ${edit} | kubectl replace -f -`,
-      ]
-    : [];
 }
 
 /**

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe } from '../../model';
+import { AppInputs, ConsulProbe } from '../../common';
 
 /**
  * A healthy cluster of three servers with PVCs, and each server's probe result.

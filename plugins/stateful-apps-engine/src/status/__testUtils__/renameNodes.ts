@@ -1,4 +1,4 @@
-import { AppInputs, ConsulProbe } from '../../model';
+import { AppInputs, ConsulProbe } from '../../common';
 
 /** Changes only the Consul node names. */
 export function renameNodes(

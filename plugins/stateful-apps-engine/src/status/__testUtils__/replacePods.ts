@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe } from '../../model';
+import { AppInputs, ConsulProbe } from '../../common';
 
 /**
  * Three servers without volumes; the first is the leader. Some pods were

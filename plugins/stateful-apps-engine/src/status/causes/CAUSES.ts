@@ -1,4 +1,4 @@
-import { AppKindName, ConsulProbe, FailureMode } from '../../model';
+import { AppKindName, ConsulProbe, FailureMode } from '../../common';
 
 /** A cause of failures that logs, events or probe errors reveal. */
 export interface Cause {

@@ -1,5 +1,4 @@
-import { listFirst } from '../../lib/format';
-import { CauseSighting, Evidence, NextStep } from '../../model';
+import { CauseSighting, Evidence, listFirst, NextStep } from '../../common';
 import { evidence } from '../checks/check';
 import { logsCommand, operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';

@@ -1,4 +1,3 @@
-import { parseLogLine } from '../../logs';
 import {
   AppInputs,
   AppKindName,
@@ -7,7 +6,8 @@ import {
   ContainerFacts,
   FailureMode,
   PodFacts,
-} from '../../model';
+} from '../../common';
+import { parseLogLine } from '../../logs/logs';
 import { hostOf } from '../consul/addresses';
 import { matchCause } from './CAUSES';
 

@@ -1,5 +1,4 @@
-import { listFirst } from '../../lib/format';
-import { AppVerdict, FailureMode, hasTrait } from '../../model';
+import { AppVerdict, FailureMode, hasTrait, listFirst } from '../../common';
 import { AppCase } from '../checks/app/AppCheck';
 import { knownCertificate, renewalStep } from '../consul/certificates';
 import { seenSince } from '../contextQueries';

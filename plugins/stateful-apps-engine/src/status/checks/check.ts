@@ -1,5 +1,4 @@
-import { wholeSeconds } from '../../lib/format';
-import { Evidence, Verdict } from '../../model';
+import { Evidence, Verdict, wholeSeconds } from '../../common';
 
 /**
  * One entry in an ordered list of checks. The first check that returns a

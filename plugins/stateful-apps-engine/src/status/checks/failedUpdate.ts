@@ -1,5 +1,4 @@
-import { shellCommand } from '../../lib/shell';
-import { Evidence } from '../../model';
+import { Evidence, shellCommand } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { timeSince } from '../contextQueries';
 import { adviseRecreation } from '../source/adviseRecreation';

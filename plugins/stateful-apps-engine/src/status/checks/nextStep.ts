@@ -1,8 +1,13 @@
-import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
-import { connectCommand } from '../../lib/connectCommand';
-import { wholeSeconds } from '../../lib/format';
-import { shellCommand } from '../../lib/shell';
-import { DetectedApp, NextStep, RepairRequest } from '../../model';
+import {
+  ANNOTATION_KIND,
+  ANNOTATION_PORT,
+  connectCommand,
+  DetectedApp,
+  NextStep,
+  RepairRequest,
+  shellCommand,
+  wholeSeconds,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
 

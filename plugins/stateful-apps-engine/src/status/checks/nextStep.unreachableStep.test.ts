@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { parseConsulAnswer } from '../../members/consul/parseConsulAnswer';
+import { parseConsulAnswer } from '../../probe/consul/parseConsulAnswer';
 import { assessApp } from '../assessApp';
 
 function adviceWhen(cause: object, ready = true) {

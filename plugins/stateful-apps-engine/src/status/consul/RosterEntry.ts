@@ -1,4 +1,4 @@
-import { RaftServerFacts } from '../../model';
+import { RaftServerFacts } from '../../common';
 import { IdentitySlot } from '../context';
 import { AgreedGossip, GossipObservation } from './gossip';
 

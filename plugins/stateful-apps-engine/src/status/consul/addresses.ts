@@ -1,4 +1,4 @@
-import { ConsulProbe } from '../../model';
+import { ConsulProbe } from '../../common';
 import { IdentitySlot } from '../context';
 
 /** `host:port`, with brackets around an IPv6 host: `10.244.1.7:8300`, `[fd00::7]:8300`. */

@@ -1,4 +1,4 @@
-import { IdentityView, MemberView, QuorumView } from '../../model';
+import { IdentityView, MemberView, QuorumView } from '../../common';
 import { AssessContext } from '../context';
 import { isLive, unknownReason } from '../contextQueries';
 import { findLeader, keptLeadershipWithout, LeaderFinding } from './leader';

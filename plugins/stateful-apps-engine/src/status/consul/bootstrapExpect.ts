@@ -1,5 +1,4 @@
-import { AppInputs } from '../../model/inputs';
-import { RepairRequest } from '../../model/repairRequest';
+import { AppInputs, RepairRequest } from '../../common';
 import { AssessContext } from '../context';
 import { ConsulFinding } from './assessConsul';
 import { outsideJoins } from './joinTargets';

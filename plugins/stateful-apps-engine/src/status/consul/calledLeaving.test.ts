@@ -1,4 +1,4 @@
-import { ConsulProbe } from '../../model';
+import { ConsulProbe } from '../../common';
 import { consulInputs } from '../__testUtils__/consulInputs';
 import { assessApp } from '../assessApp';
 import { compareServerViews } from './serverViews/compareServerViews';

@@ -1,11 +1,7 @@
-import { Evidence, NextStep } from '../../model';
-import { execCommand } from '../../lib/shell';
+import { Evidence, execCommand, NextStep } from '../../common';
 import { evidence } from '../checks/check';
 import { operatorStep } from '../checks/nextStep';
 import { AssessContext } from '../context';
-
-/** How long before its expiry a certificate is due for renewal. @internal */
-export const RENEWAL_MS = 30 * 86_400_000;
 
 /** The server certificate that expires first. */
 export interface ServerCertificate {

@@ -1,6 +1,10 @@
-import { connectCommand } from '../../lib/connectCommand';
-import { shellCommand } from '../../lib/shell';
-import { AppInputs, NextStep, RecoveryCheck } from '../../model';
+import {
+  AppInputs,
+  connectCommand,
+  NextStep,
+  RecoveryCheck,
+  shellCommand,
+} from '../../common';
 import { accessStep, operatorStep } from '../checks/nextStep';
 import { AssessContext } from '../context';
 import { createContext } from '../createContext';

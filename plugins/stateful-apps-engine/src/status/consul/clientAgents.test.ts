@@ -1,4 +1,4 @@
-import { ConsulProbe } from '../../model';
+import { ConsulProbe } from '../../common';
 import { possibleClients } from '../__testUtils__/possibleClients';
 import { assessApp } from '../assessApp';
 import { compareServerViews } from './serverViews/compareServerViews';

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, ConsulProbe } from '../../model';
+import { AppInputs, ConsulProbe } from '../../common';
 import { consulInputs } from '../__testUtils__/consulInputs';
 import { assessApp } from '../assessApp';
 

@@ -1,4 +1,4 @@
-import { Evidence } from '../../model';
+import { Evidence } from '../../common';
 import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
 import { ConsulFinding } from './assessConsul';

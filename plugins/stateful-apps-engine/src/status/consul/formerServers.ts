@@ -1,4 +1,4 @@
-import { IdentityIncarnation } from '../../model';
+import { IdentityIncarnation } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityAt } from '../contextQueries';
 import { matchesNodeName } from './addresses';

@@ -1,4 +1,4 @@
-import { ConsulMemberFacts, MemberView } from '../../model';
+import { ConsulMemberFacts, MemberView } from '../../common';
 
 type Gossip = MemberView['gossip'];
 type Observation = [ordinal: number, observation: GossipObservation];

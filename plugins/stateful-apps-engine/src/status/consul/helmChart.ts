@@ -1,5 +1,4 @@
-import { shellCommand } from '../../lib/shell';
-import { StatefulSetFacts } from '../../model';
+import { shellCommand, StatefulSetFacts } from '../../common';
 import { findSource } from '../source/findSource';
 
 const BOOTSTRAP_GUIDE =

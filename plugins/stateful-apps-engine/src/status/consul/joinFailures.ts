@@ -1,4 +1,4 @@
-import { ConsulProbe, Evidence } from '../../model';
+import { ConsulProbe, Evidence } from '../../common';
 import { evidence } from '../checks/check';
 import { AssessContext } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';

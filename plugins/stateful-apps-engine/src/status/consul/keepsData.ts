@@ -1,5 +1,4 @@
-import { canMount } from '../../kubernetes/nodeTerms';
-import { NodeFacts, PodVolumeFacts } from '../../model';
+import { canMount, NodeFacts, PodVolumeFacts } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive, serverContainer } from '../contextQueries';
 import { restartsAfterExit } from '../identityState';

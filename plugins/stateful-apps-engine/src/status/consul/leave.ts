@@ -1,16 +1,9 @@
-import { ConsulProbe, StatefulSetFacts } from '../../model';
+import { ConsulProbe, StatefulSetFacts } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { formerIdentity } from './formerServers';
 import { LeftoverData, leftoverData } from './leftData';
 import { RosterEntry } from './RosterEntry';
 import { missingAccess } from './serverView';
-
-/**
- * The longest time that a server takes to leave. Consul drains for 5 s
- * (`leave_drain_time`), then waits up to 5 s to be removed from Raft. The
- * container was measured to exit 10 to 12 s after the deletion.
- */
-export const LEAVE_SECONDS = 12;
 
 const WHY = {
   token: 'ACLs are enabled and the hook has no token',

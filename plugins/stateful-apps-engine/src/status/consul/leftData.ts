@@ -1,4 +1,4 @@
-import { ClaimedData, Evidence } from '../../model';
+import { ClaimedData, Evidence } from '../../common';
 import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
 import { claimedDirectory, identityVolumes } from '../volumes/dataLocation';

@@ -1,8 +1,8 @@
+import { ordinalOfClaim } from '../../common';
 import { AssessContext } from '../context';
 import { identityAt } from '../contextQueries';
 import { leftoverClaims } from '../volumes/claimViews';
 import { locateData } from '../volumes/dataLocation';
-import { ordinalOfClaim } from '../volumes/snapshots';
 import { matchesNodeName } from './addresses';
 import { formerIdentity } from './formerServers';
 import { claimKeepsData } from './keepsData';

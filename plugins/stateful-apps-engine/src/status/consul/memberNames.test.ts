@@ -1,6 +1,6 @@
 import { loadFixture } from '../../__fixtures__';
 import { FixtureName } from '../../__fixtures__/FixtureName';
-import { ConsulProbe } from '../../model';
+import { ConsulProbe } from '../../common';
 import { renameNodes } from '../__testUtils__/renameNodes';
 import { replacePods } from '../__testUtils__/replacePods';
 import { assessApp } from '../assessApp';

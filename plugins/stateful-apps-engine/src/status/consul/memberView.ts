@@ -1,5 +1,4 @@
-import { wholeSeconds } from '../../lib/format';
-import { MemberView } from '../../model';
+import { MemberView, wholeSeconds } from '../../common';
 import { RosterEntry } from './RosterEntry';
 import { lastQueriedAt, ServerView } from './serverView';
 

@@ -1,5 +1,5 @@
 import { readRecording } from '../../__testUtils__/readRecording';
-import { ConsulProbe } from '../../model';
+import { ConsulProbe } from '../../common';
 import { assessApp } from '../assessApp';
 
 describe('a Consul replica', () => {

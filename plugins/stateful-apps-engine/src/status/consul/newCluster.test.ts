@@ -1,4 +1,4 @@
-import { AppInputs, AppView, ConsulProbe } from '../../model';
+import { AppInputs, AppView, ConsulProbe } from '../../common';
 import { consulInputs } from '../__testUtils__/consulInputs';
 import { assessApp } from '../assessApp';
 

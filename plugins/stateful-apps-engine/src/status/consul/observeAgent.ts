@@ -1,4 +1,4 @@
-import { AppInputs, ConsulProbe, ObservedAgent, PodFacts } from '../../model';
+import { AppInputs, ConsulProbe, ObservedAgent, PodFacts } from '../../common';
 import { hostOf } from './addresses';
 
 /** Its own answer, else its gossip entry, else its place among the Raft peers, which ACLs do not hide. */

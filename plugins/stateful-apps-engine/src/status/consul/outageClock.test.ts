@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppView, ConsulProbe, OutageClock } from '../../model';
+import { AppView, ConsulProbe, OutageClock } from '../../common';
 import { assessWithClock } from '../assessApp';
 
 /** `-` no leader, `L` a leader that commits, `S` a leader that does not. */

@@ -1,4 +1,4 @@
-import { Outage, OutageClock } from '../../model';
+import { Outage, OutageClock } from '../../common';
 import { CAUSES } from '../causes/CAUSES';
 import { findCause } from '../causes/findCause';
 import { AssessContext } from '../context';

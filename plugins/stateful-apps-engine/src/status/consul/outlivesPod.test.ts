@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { ConsulProbe, FailureMode } from '../../model';
+import { ConsulProbe, FailureMode } from '../../common';
 import { replacePods } from '../__testUtils__/replacePods';
 import { assessApp } from '../assessApp';
 

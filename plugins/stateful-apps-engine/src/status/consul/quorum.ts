@@ -1,6 +1,4 @@
-import { asSentence } from '../../lib/json';
-import { majorityOf } from '../../lib/majority';
-import { QuorumView } from '../../model';
+import { asSentence, majorityOf, QuorumView } from '../../common';
 import { LeaderFinding } from './leader';
 import { RosterEntry } from './RosterEntry';
 

@@ -1,4 +1,4 @@
-import { RaftServerFacts } from '../../model';
+import { RaftServerFacts } from '../../common';
 import { AssessContext } from '../context';
 import { isAccessDenied } from '../probeAccess';
 import { hostOf } from './addresses';

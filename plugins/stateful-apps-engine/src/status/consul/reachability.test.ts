@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppView, ConsulProbe } from '../../model';
+import { AppView, ConsulProbe } from '../../common';
 import { assessApp } from '../assessApp';
 
 const LEADS = 'consul-persistent-0';

@@ -1,4 +1,4 @@
-import { ProbeError } from '../../model';
+import { ProbeError } from '../../common';
 import { isAccessError } from '../probeAccess';
 import { countQuorum } from './quorum';
 import { entriesBehind, trailingLogs } from './replication';

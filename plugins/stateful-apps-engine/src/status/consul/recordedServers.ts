@@ -1,4 +1,4 @@
-import { ClaimFacts, hasTrait, RecordedServer } from '../../model';
+import { ClaimFacts, hasTrait, RecordedServer } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive } from '../contextQueries';
 import { locateData } from '../volumes/dataLocation';

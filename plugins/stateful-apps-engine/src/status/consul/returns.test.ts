@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, AppView, ConsulProbe } from '../../model';
+import { AppInputs, AppView, ConsulProbe } from '../../common';
 import { assessApp } from '../assessApp';
 import { nextHistory } from '../history/history';
 import { nextRaftRecord } from './history/nextRaftRecord';

@@ -1,4 +1,4 @@
-import { ConsulMemberFacts, RaftServerFacts } from '../../model';
+import { ConsulMemberFacts, RaftServerFacts } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { advertisedHost, hostOf, matchesNodeName } from './addresses';
 import { wasSeenIn } from './formerServers';

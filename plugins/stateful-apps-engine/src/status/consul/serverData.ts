@@ -1,4 +1,4 @@
-import { IdentityView, RaftRecord } from '../../model';
+import { IdentityView, RaftRecord } from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { hasRaftLog } from '../volumes/deletionCost';

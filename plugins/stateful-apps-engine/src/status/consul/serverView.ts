@@ -1,9 +1,9 @@
-import { CONSUL_ENDPOINTS } from '../../members/consul/CONSUL_ENDPOINTS';
 import {
   ConsulCommandAccess,
   ConsulProbe,
   StatefulSetFacts,
-} from '../../model';
+} from '../../common';
+import { CONSUL_ENDPOINTS } from '../../probe/consul/CONSUL_ENDPOINTS';
 import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { notProbedReason } from '../probeAccess';

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppView, ProbeError } from '../../model';
+import { AppView, ProbeError } from '../../common';
 import { assessApp } from '../assessApp';
 
 const TIMEOUT: ProbeError = {

@@ -1,6 +1,9 @@
-import { canMount } from '../../kubernetes/nodeTerms';
-import { hasUnknownDriver } from '../../kubernetes/storageDrivers';
-import { IdentityIncarnation, PersistentVolumeFacts } from '../../model';
+import {
+  canMount,
+  hasUnknownDriver,
+  IdentityIncarnation,
+  PersistentVolumeFacts,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive } from '../contextQueries';
 import { outageOf } from '../hostsOff';

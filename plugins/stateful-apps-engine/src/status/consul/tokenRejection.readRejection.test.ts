@@ -4,7 +4,7 @@ import {
   led,
   oneLeft,
 } from '../../__testUtils__/rejectedTokens';
-import { aclError } from '../../members/consul/aclError';
+import { aclError } from '../../probe/consul/aclError';
 import { createContext } from '../createContext';
 import {
   explainRejection,

@@ -1,5 +1,4 @@
-import { memoize } from '../../lib/memoize';
-import { ConsulProbe, hasTrait, MemberProbe } from '../../model';
+import { ConsulProbe, hasTrait, MemberProbe, memoize } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { EXPECTED_DURATIONS } from '../thresholds';

@@ -1,6 +1,9 @@
-import { wholeSeconds } from '../../lib/format';
-import { majorityOf } from '../../lib/majority';
-import { FailureMode, OutageClock } from '../../model';
+import {
+  FailureMode,
+  majorityOf,
+  OutageClock,
+  wholeSeconds,
+} from '../../common';
 import { AppCase } from '../checks/app/AppCheck';
 import { isLeaderless } from '../consul/serverView';
 import { AssessContext, IdentitySlot } from '../context';

@@ -4,7 +4,7 @@ import {
   ConsulProbe,
   IdentityChange,
   IdentityIncarnations,
-} from '../../model';
+} from '../../common';
 import { assessApp } from '../assessApp';
 import { nextHistory } from './history';
 

@@ -1,13 +1,13 @@
-import { asTextMap } from '../../lib/json';
 import {
   AppInputs,
+  asTextMap,
   ClaimedData,
   DetectedApp,
   IdentityChange,
   IdentityIncarnation,
   IdentityIncarnations,
   PodFacts,
-} from '../../model';
+} from '../../common';
 import { completeSet } from '../completeSet';
 import { observeAgent } from '../consul/observeAgent';
 import { buildSlots } from '../createContext';

@@ -1,4 +1,4 @@
-import { ResourceFreshness, ResourceName } from '../../model';
+import { ResourceFreshness, ResourceName } from '../../common';
 import { knownAsOf } from './knownAsOf';
 
 const at = (seconds: number) =>

@@ -1,4 +1,4 @@
-import { ResourceFreshness, ResourceName } from '../../model';
+import { ResourceFreshness, ResourceName } from '../../common';
 import { THRESHOLDS } from '../thresholds';
 
 /** The resources that every view requires. */

@@ -1,6 +1,10 @@
-import { listNames } from '../../lib/format';
-import { shellCommand } from '../../lib/shell';
-import { AppVerdict, FailureMode, isWorse } from '../../model';
+import {
+  AppVerdict,
+  FailureMode,
+  isWorse,
+  listNames,
+  shellCommand,
+} from '../../common';
 import { AppCase, AppCheck } from '../checks/app/AppCheck';
 import { nextStep, operatorStep } from '../checks/nextStep';
 import { MembersFinding } from './assessMembers';

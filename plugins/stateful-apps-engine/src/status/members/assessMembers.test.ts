@@ -3,9 +3,8 @@ import {
   MemberCase,
   memberInputs,
 } from '../../__fixtures__/memberInputs';
-import { AppInputs, AppView } from '../../model';
+import { AppInputs, AppView, summarizeApp } from '../../common';
 import { assessApp } from '../assessApp';
-import { summarizeApp } from '../views/summarizeApp';
 
 const assess = (...args: Parameters<typeof memberInputs>) =>
   assessApp(memberInputs(...args), 1);

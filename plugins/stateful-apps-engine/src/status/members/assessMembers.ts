@@ -1,5 +1,9 @@
-import { listNames } from '../../lib/format';
-import { DetectedProvider, ListedMember, QuorumView } from '../../model';
+import {
+  DetectedProvider,
+  ListedMember,
+  listNames,
+  QuorumView,
+} from '../../common';
 import { countQuorum, QuorumCount } from '../consul/quorum';
 import { AssessContext } from '../context';
 import { limitTolerance } from './memberData';

@@ -1,5 +1,4 @@
-import { ANNOTATION_PORT } from '../../annotations';
-import { FailureMode, NextStep } from '../../model';
+import { ANNOTATION_PORT, FailureMode, NextStep } from '../../common';
 import {
   IdentityCase,
   IdentityCheck,

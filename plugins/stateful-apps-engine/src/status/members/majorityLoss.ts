@@ -1,10 +1,9 @@
-import { listNames, wholeSeconds } from '../../lib/format';
-import { MajorityLoss } from '../../model';
+import { listNames, MajorityLoss, wholeSeconds } from '../../common';
+import { isLossAccepted } from '../acceptedLoss';
 import { AppCheck } from '../checks/app/AppCheck';
 import { evidence } from '../checks/check';
 import { operatorStep } from '../checks/nextStep';
 import { acceptLossCommand } from '../consul/checks/recreated';
-import { isLossAccepted } from '../acceptedLoss';
 import { AssessContext } from '../context';
 import { MembersFinding } from './assessMembers';
 

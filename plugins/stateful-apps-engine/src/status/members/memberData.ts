@@ -1,6 +1,10 @@
-import { listFirst } from '../../lib/format';
-import { majorityOf } from '../../lib/majority';
-import { MemberData, MemberProblem, QuorumView } from '../../model';
+import {
+  listFirst,
+  majorityOf,
+  MemberData,
+  MemberProblem,
+  QuorumView,
+} from '../../common';
 import { MemberState } from './memberStates';
 
 type Members = { states: readonly MemberState[] } | undefined;

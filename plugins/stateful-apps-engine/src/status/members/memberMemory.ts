@@ -1,4 +1,4 @@
-import { AppInputs, IdentityIncarnation, PodFacts } from '../../model';
+import { AppInputs, IdentityIncarnation, PodFacts } from '../../common';
 import { showsMember } from './optionalProvider';
 
 /** What a member has reported that must outlast its silence. */

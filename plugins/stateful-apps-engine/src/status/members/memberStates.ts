@@ -1,10 +1,10 @@
-import { wholeSeconds } from '../../lib/format';
 import {
   DetectedProvider,
   MemberHealthView,
   MemberReport,
   ProviderProbe,
-} from '../../model';
+  wholeSeconds,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive, serverContainer, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';

@@ -1,12 +1,12 @@
-import { majorityOf } from '../../lib/majority';
 import {
   AppInputs,
   LogPosition,
   MajorityLoss,
+  majorityOf,
   MemberRecord,
   MemberReport,
   RecordedMember,
-} from '../../model';
+} from '../../common';
 import { isLossAccepted, withEarlierAcceptance } from '../acceptedLoss';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive } from '../contextQueries';

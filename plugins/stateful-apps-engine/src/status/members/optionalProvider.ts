@@ -1,4 +1,4 @@
-import { AppInputs, MemberProblem, ProviderProbe } from '../../model';
+import { AppInputs, MemberProblem, ProviderProbe } from '../../common';
 import { IdentitySlot } from '../context';
 
 /** A member's answer that the provider does not apply to it. */

@@ -1,4 +1,4 @@
-import { Evidence, NodeFacts, PodFacts } from '../../model';
+import { Evidence, NodeFacts, PodFacts } from '../../common';
 import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
 import { tolerates } from './placement';

@@ -1,4 +1,4 @@
-import { NodeFacts } from '../../model';
+import { NodeFacts } from '../../common';
 
 /**
  * Says that a request exceeds each of these nodes, even an empty one. A node of

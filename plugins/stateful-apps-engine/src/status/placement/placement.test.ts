@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { AppInputs, SeparationFacts } from '../../model';
+import { AppInputs, SeparationFacts } from '../../common';
 import { assessApp } from '../assessApp';
 
 type Rule = SeparationFacts['rules'][number];

@@ -1,4 +1,4 @@
-import { TolerationFacts } from '../../model';
+import { TolerationFacts } from '../../common';
 import { tolerates } from './placement';
 
 describe('tolerates', () => {

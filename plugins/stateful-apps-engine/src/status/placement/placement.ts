@@ -1,6 +1,10 @@
-import { listFirst } from '../../lib/format';
-import { ApartView, NodeFacts, SeparationFacts } from '../../model';
-import { TolerationFacts } from '../../model/facts';
+import {
+  ApartView,
+  listFirst,
+  NodeFacts,
+  SeparationFacts,
+  TolerationFacts,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 
 /**

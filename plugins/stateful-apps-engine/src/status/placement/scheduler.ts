@@ -1,15 +1,16 @@
 import {
   canMount,
   hasNodeAffinity,
+  listNames,
   matchesNode,
   meetsRequirement,
-} from '../../kubernetes/nodeTerms';
-import { projectTolerations } from '../../kubernetes/project/pod';
-import { listNames } from '../../lib/format';
-import { memoize } from '../../lib/memoize';
-import { PersistentVolumeFacts, TolerationFacts } from '../../model/facts';
-import { NodeFacts } from '../../model/nodeFacts';
-import { SeparationFacts } from '../../model/scheduling';
+  memoize,
+  NodeFacts,
+  PersistentVolumeFacts,
+  projectTolerations,
+  SeparationFacts,
+  TolerationFacts,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { hasData, unknownReason } from '../contextQueries';
 import { identityVolumes } from '../volumes/dataLocation';

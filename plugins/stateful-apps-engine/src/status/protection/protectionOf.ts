@@ -1,11 +1,13 @@
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   ANNOTATION_DATA_VOLUMES,
-} from '../../annotations';
-import { parseBackupSchedule } from '../../backups/schedule';
-import { asSentence } from '../../lib/json';
-import { memoize } from '../../lib/memoize';
-import { BackupStatus, Protection, VolumeSnapshotFacts } from '../../model';
+  asSentence,
+  BackupStatus,
+  memoize,
+  parseBackupSchedule,
+  Protection,
+  VolumeSnapshotFacts,
+} from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { snapshotClassFor, usableSnapshots } from '../volumes/snapshots';

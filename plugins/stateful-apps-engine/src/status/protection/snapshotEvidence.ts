@@ -1,7 +1,10 @@
-import { ANNOTATION_SNAPSHOTS } from '../../annotations';
-import { RECENT_BACKUP_MS } from '../../fleet/query';
-import { memoize } from '../../lib/memoize';
-import { VolumeSnapshotFacts, VolumeView } from '../../model';
+import {
+  ANNOTATION_SNAPSHOTS,
+  memoize,
+  RECENT_BACKUP_MS,
+  VolumeSnapshotFacts,
+  VolumeView,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive, timeSince } from '../contextQueries';
 import {

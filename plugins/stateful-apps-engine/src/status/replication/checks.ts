@@ -1,5 +1,4 @@
-import { listFirst } from '../../lib/format';
-import { Evidence, NextStep } from '../../model';
+import { Evidence, listFirst, NextStep } from '../../common';
 import { AppCheck } from '../checks/app/AppCheck';
 import { evidence } from '../checks/check';
 import {
@@ -11,6 +10,7 @@ import { AssessContext } from '../context';
 import { isReady } from '../identityState';
 import { THRESHOLDS } from '../thresholds';
 import { leftoverClaims } from '../volumes/claimViews';
+import { appearsToFollowPrimary, replicationEvidence } from './description';
 import {
   assessPatroni,
   patronictl,
@@ -18,7 +18,6 @@ import {
   PatroniMember,
   Standing,
 } from './patroni';
-import { appearsToFollowPrimary, replicationEvidence } from './description';
 import { roleOf } from './roles';
 
 const MINUTE = 60_000;

@@ -1,4 +1,4 @@
-import { memoize } from '../../lib/memoize';
+import { memoize } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
 import {

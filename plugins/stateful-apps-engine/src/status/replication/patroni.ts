@@ -1,10 +1,10 @@
-import { shellCommand } from '../../lib/shell';
 import {
   ContainerFacts,
   PatroniFacts,
   PodFacts,
   ReplicationClock,
-} from '../../model';
+  shellCommand,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isOpaque } from '../workload';
 

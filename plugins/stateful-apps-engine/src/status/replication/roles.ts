@@ -1,10 +1,10 @@
-import { matchesLabels } from '../../lib/labels';
 import {
   DisruptionBudgetFacts,
+  matchesLabels,
   PodFacts,
   RoleView,
   ServiceFacts,
-} from '../../model';
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
 import { assessPatroni } from './patroni';

@@ -1,9 +1,9 @@
-import { matchesLabels } from '../../lib/labels';
 import {
   DisruptionBudgetFacts,
+  matchesLabels,
   ServiceFacts,
   StatefulSetFacts,
-} from '../../model';
+} from '../../common';
 import { AssessContext } from '../context';
 
 type Labels = Readonly<Record<string, string>>;

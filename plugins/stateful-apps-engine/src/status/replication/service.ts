@@ -1,4 +1,4 @@
-import { majorityOf } from '../../lib/majority';
+import { majorityOf } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { replicationEvidence } from './description';
 import { describeLostServices, roleOf } from './roles';

@@ -1,14 +1,14 @@
-import { RELEASE_LABELS } from '../../kubernetes/detect/workload';
-import { hasNodeAffinity } from '../../kubernetes/nodeTerms';
-import { matchesLabels } from '../../lib/labels';
-import { majorityOf } from '../../lib/majority';
 import {
   AppInputs,
+  hasNodeAffinity,
+  majorityOf,
+  matchesLabels,
   PersistentVolumeFacts,
   PodFacts,
+  RELEASE_LABELS,
   SiblingFacts,
   StatefulSetFacts,
-} from '../../model';
+} from '../../common';
 import { AssessContext } from '../context';
 import { isReady } from '../identityState';
 import { classifyVolumes } from '../volumes/classifyVolumes';

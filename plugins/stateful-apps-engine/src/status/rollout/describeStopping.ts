@@ -1,5 +1,4 @@
-import { listFirst, listNames } from '../../lib/format';
-import { PodFacts } from '../../model';
+import { listFirst, listNames, PodFacts } from '../../common';
 
 /** The containers whose preStop hook can still delay the end of a pod. */
 export function hookedContainers({ containers }: PodFacts): string[] {

@@ -1,6 +1,10 @@
-import { listNames } from '../../lib/format';
-import { patchSpecCommand } from '../../lib/shell';
-import { FailureMode, StatefulSetFacts, Verdict } from '../../model';
+import {
+  FailureMode,
+  listNames,
+  patchSpecCommand,
+  StatefulSetFacts,
+  Verdict,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isAvailable, isReady } from '../identityState';
 

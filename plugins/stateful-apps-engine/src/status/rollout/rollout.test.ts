@@ -1,5 +1,5 @@
 import { loadFixture, manyIdentities } from '../../__fixtures__';
-import { AppInputs, AppView, PodFacts } from '../../model';
+import { AppInputs, AppView, PodFacts } from '../../common';
 import { assessApp } from '../assessApp';
 
 function web(change: (inputs: AppInputs) => void): AppView {

@@ -1,5 +1,9 @@
-import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
-import { PodFacts, StatefulSetFacts, TurnView } from '../../model';
+import {
+  ANNOTATION_UPDATE_STRATEGY,
+  PodFacts,
+  StatefulSetFacts,
+  TurnView,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isGenerationObserved, isAvailable, isReady } from '../identityState';
 import { awaitingUpdate, getsNewestTemplate } from './replacement';

@@ -1,6 +1,6 @@
 import { loadFixture } from '../../__fixtures__';
-import { NOT_PRUNED } from '../../kubernetes/argoCd';
-import { underSource } from '../../lib/__testUtils__/underSource';
+import { underSource } from '../../__testUtils__/underSource';
+import { NOT_PRUNED } from '../../common';
 import { createContext } from '../createContext';
 import { adviseRecreation, withPrecautions } from './adviseRecreation';
 

@@ -1,7 +1,11 @@
-import { LABEL_INSTANCE } from '../../annotations';
-import { isProtected, protectCommand } from '../../kubernetes/argoCd';
-import { listFirst } from '../../lib/format';
-import { ClaimFacts, StatefulSetFacts } from '../../model';
+import {
+  ClaimFacts,
+  isProtected,
+  LABEL_INSTANCE,
+  listFirst,
+  protectCommand,
+  StatefulSetFacts,
+} from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { findSource, mayBeTracked } from './findSource';

@@ -1,7 +1,7 @@
-import { findSource, markedSource } from '../assess/source/findSource';
-import { NOT_PRUNED } from '../kubernetes/argoCd';
-import { AppObjects } from './__testUtils__/AppObjects';
-import { advise } from './advise';
+import { NOT_PRUNED } from '../../common';
+import { AppObjects } from '../../recommendations/__testUtils__/AppObjects';
+import { advise } from '../../recommendations/advise';
+import { findSource, markedSource } from './findSource';
 
 const ARGO = { manager: 'argocd-controller', operation: 'Update' };
 const labels = { 'app.kubernetes.io/instance': 'shop' };

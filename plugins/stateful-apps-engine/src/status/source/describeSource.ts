@@ -1,7 +1,10 @@
-import { LABEL_INSTANCE } from '../annotations';
-import { isKustomized } from '../kubernetes/annotateCommand';
-import { quote } from '../lib/shell';
-import { AdviceSource, StatefulSetFacts } from '../model';
+import {
+  AdviceSource,
+  isKustomized,
+  LABEL_INSTANCE,
+  quote,
+  StatefulSetFacts,
+} from '../../common';
 
 const KINDS: Record<Exclude<AdviceSource['tool'], 'Operator'>, string> = {
   'Argo CD': 'Application',

@@ -1,19 +1,15 @@
 import {
+  AdviceSource,
+  ARGO_MANAGER,
+  ClaimFacts,
+  Evidence,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-} from '../../annotations';
-import {
-  ARGO_MANAGER,
   projectArgoWrites,
-  suggestsArgo,
-} from '../../kubernetes/argoCd';
-import {
-  AdviceSource,
-  ClaimFacts,
-  Evidence,
   StatefulSetFacts,
-} from '../../model';
+  suggestsArgo,
+} from '../../common';
 import { evidence } from '../checks/check';
 
 const HELM_RELEASE = 'meta.helm.sh/release-name';

@@ -1,12 +1,12 @@
-import { matchesLabels } from '../../lib/labels';
 import {
   DnsView,
   IdentityChange,
+  matchesLabels,
   PlaceView,
   PodFacts,
   PodView,
   ReplacementView,
-} from '../../model';
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { hasData, unknownReason } from '../contextQueries';
 import { isReady, podReason } from '../identityState';

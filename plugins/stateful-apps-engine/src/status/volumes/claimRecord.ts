@@ -1,9 +1,14 @@
-import { LABEL_INSTANCE } from '../../annotations';
-import { AppInputs, IdentityChange, StatefulSetFacts } from '../../model';
-import { parseAsideClaim } from '../../model/snapshots';
+import {
+  AppInputs,
+  IdentityChange,
+  LABEL_INSTANCE,
+  namedClaims,
+  ordinalOfClaim,
+  parseAsideClaim,
+  StatefulSetFacts,
+} from '../../common';
 import { findSource, mayBeTracked } from '../source/findSource';
-import { namedClaims } from './sharedVolumes';
-import { ordinalOfClaim, replicaOfClaim } from './snapshots';
+import { replicaOfClaim } from './snapshots';
 
 /** A name that returns later than this belongs to a new app. */
 const RETURN_MS = 3_600_000;

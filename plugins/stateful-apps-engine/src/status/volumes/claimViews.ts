@@ -1,9 +1,13 @@
-import { ClaimFacts, ClaimView, parseAsideClaim } from '../../model';
+import {
+  ClaimFacts,
+  ClaimView,
+  namedClaims,
+  parseAsideClaim,
+} from '../../common';
 import { AssessContext } from '../context';
 import { explainClaim } from './explainClaim';
 import { explainResize } from './explainResize';
 import { pinnedNodes } from './nodeAffinity';
-import { namedClaims } from './sharedVolumes';
 
 export function claimView(
   context: AssessContext,

@@ -1,7 +1,7 @@
 import { loadFixture } from '../../__fixtures__';
 import { annotated, chartApp, service } from '../../__testUtils__/chartApp';
+import { summarizeApp } from '../../common';
 import { assessApp } from '../assessApp';
-import { summarizeApp } from '../views/summarizeApp';
 
 /** Each volume's use, with `?` for a guess. */
 function usesOf(shape) {

@@ -4,7 +4,7 @@ import {
   StatefulSetFacts,
   VolumeMountFacts,
   VolumeView,
-} from '../../model';
+} from '../../common';
 import { isWithin } from './dataLocation';
 import { sourceSurvival } from './survival';
 

@@ -1,7 +1,9 @@
-import { memoize } from '../../lib/memoize';
-import { VolumeView } from '../../model';
-import { AppDescription } from '../../model/replication';
-import { parseAsideClaim } from '../../model/snapshots';
+import {
+  AppDescription,
+  memoize,
+  parseAsideClaim,
+  VolumeView,
+} from '../../common';
 import { isEmpty, toServerView } from '../consul/serverView';
 import { hasProbablyLostData } from '../consul/tokenRejection';
 import { AssessContext, IdentitySlot } from '../context';

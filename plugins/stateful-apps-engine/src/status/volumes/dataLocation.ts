@@ -4,7 +4,7 @@ import {
   PodVolumeFacts,
   StatefulSetFacts,
   VolumeMountFacts,
-} from '../../model';
+} from '../../common';
 import { observeAgent } from '../consul/observeAgent';
 import { AssessContext, IdentitySlot } from '../context';
 import { recallMemory } from '../members/memberMemory';

@@ -1,4 +1,4 @@
-import { ClaimFacts } from '../../model';
+import { ClaimFacts } from '../../common';
 import { setNameOfClaim } from './deletedSets';
 
 it.each<[string, Record<string, string>, string | undefined, string?]>([

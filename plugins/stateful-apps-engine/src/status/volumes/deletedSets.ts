@@ -1,13 +1,13 @@
-import { originalLabels } from '../../kubernetes/metadataKeys';
-import { shellCommand } from '../../lib/shell';
 import {
   AppRef,
   ClaimFacts,
   DeletedSetView,
+  originalLabels,
   parseAsideClaim,
   PersistentVolumeFacts,
+  shellCommand,
   VolumeSnapshotFacts,
-} from '../../model';
+} from '../../common';
 import { LISTED, newestFirst } from './snapshots';
 
 /** `<template>-<StatefulSet>-<ordinal>`. */

@@ -1,5 +1,4 @@
-import { listNames } from '../../lib/format';
-import { ClaimFacts, ConsulProbe } from '../../model';
+import { ClaimFacts, ConsulProbe, listNames } from '../../common';
 import { hasProbablyLostData } from '../consul/tokenRejection';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityVolumes } from './dataLocation';

@@ -1,5 +1,4 @@
-import { shellCommand } from '../../lib/shell';
-import { ClaimFacts, Evidence } from '../../model';
+import { ClaimFacts, Evidence, shellCommand } from '../../common';
 import { AssessContext } from '../context';
 import { hasData, isLive, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';

@@ -1,11 +1,17 @@
-import { wholeSeconds } from '../../lib/format';
-import { Evidence, NextStep, VolumeView } from '../../model';
+import {
+  aboutText,
+  amountText,
+  Evidence,
+  isWithinHour,
+  NextStep,
+  VolumeView,
+  wholeSeconds,
+} from '../../common';
 import { evidence } from '../checks/check';
 import { operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';
 import { explainResize } from './explainResize';
 import { availableBytesOf, isOutdated, isOutOfInodes, usageOf } from './usage';
-import { aboutText, amountText, isWithinHour } from './wording';
 
 /** A PVC that is full or filling up. */
 export interface FillFinding {

@@ -1,12 +1,17 @@
-import { asSentence } from '../../lib/json';
-import { shellCommand } from '../../lib/shell';
-import { ClaimFacts, ClaimResizeView, Evidence, NextStep } from '../../model';
+import {
+  asSentence,
+  ClaimFacts,
+  ClaimResizeView,
+  Evidence,
+  NextStep,
+  shellCommand,
+  sizeText,
+} from '../../common';
 import { evidence } from '../checks/check';
 import { nextStep, operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';
 import { seenSince, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
-import { sizeText } from './wording';
 
 /** An unfinished resize of a PVC. */
 export interface ResizeFinding extends ClaimResizeView {

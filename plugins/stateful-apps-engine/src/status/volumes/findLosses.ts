@@ -1,17 +1,19 @@
-import { isLossAccepted } from '../../assess/acceptedLoss';
-import { AssessContext } from '../../assess/context';
-import { majorityLoss } from '../../assess/members/majorityLoss';
-import { replicationEvidence } from '../../assess/replication/description';
-import { followsScaleDown } from '../../assess/volumes/claimRecord';
-import { appearsToReplicate, dataClaims } from '../../assess/volumes/copies';
-import { startedEmpty } from '../../assess/volumes/lostData';
 import {
-  replicaOfClaim,
+  ANNOTATION_DISMISSED_RECOMMENDATIONS,
+  ClaimFacts,
+  IdentityChange,
   setNameOf,
-  usableSnapshots,
-} from '../../assess/volumes/snapshots';
-import { wholeSeconds } from '../../lib/format';
-import { ClaimFacts, IdentityChange, VolumeSnapshotFacts } from '../../model';
+  VolumeSnapshotFacts,
+  wholeSeconds,
+} from '../../common';
+import { isLossAccepted } from '../acceptedLoss';
+import { AssessContext } from '../context';
+import { majorityLoss } from '../members/majorityLoss';
+import { replicationEvidence } from '../replication/description';
+import { followsScaleDown } from './claimRecord';
+import { appearsToReplicate, dataClaims } from './copies';
+import { startedEmpty } from './lostData';
+import { replicaOfClaim, usableSnapshots } from './snapshots';
 
 /** Without a snapshot there is nothing to restore, so the loss is reported only this long. */
 const REPORTED_MS = 7 * 24 * 3_600_000;
@@ -154,4 +156,10 @@ export function findLosses(context: AssessContext): Loss[] {
   return isReplicated && !majorityLoss(context) && hadSource(context, losses)
     ? []
     : losses;
+}
+
+/** A dismissal on the PVC ends with that PVC, so it hides no later loss. */
+export function isDismissed({ claim }: Loss): boolean {
+  const codes = claim?.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS];
+  return /volume[-_]?lost/i.test(codes ?? '');
 }

@@ -1,6 +1,6 @@
+import { dataVolumesOf } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { NodeDrain } from '../placement/nodeDrain';
-import { dataVolumesOf } from './dataSurvival';
 import { volumeViews } from './volumeViews';
 
 /** Whether a drain may destroy a replica's data, by evicting its pod or by removing its node's disks. */

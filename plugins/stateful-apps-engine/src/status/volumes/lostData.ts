@@ -1,10 +1,16 @@
-import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
+import {
+  ClaimFacts,
+  namedClaims,
+  ordinalOfClaim,
+  RepairRequest,
+  setNameOf,
+  VolumeSnapshotFacts,
+} from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { appearsToVote } from '../workload';
 import { pinnedNodes } from './nodeAffinity';
-import { namedClaims } from './sharedVolumes';
-import { ordinalOfClaim, setNameOf, usableSnapshots } from './snapshots';
+import { usableSnapshots } from './snapshots';
 
 /** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. */
 export function startedEmpty(

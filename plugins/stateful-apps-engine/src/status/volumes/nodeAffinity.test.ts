@@ -1,4 +1,4 @@
-import { AppInputs } from '../../model';
+import { AppInputs } from '../../common';
 import { consulInputs } from '../__testUtils__/consulInputs';
 import { assessApp } from '../assessApp';
 

@@ -1,5 +1,4 @@
-import { isNetworkDisk } from '../../kubernetes/storageDrivers';
-import { PersistentVolumeFacts } from '../../model';
+import { isNetworkDisk, PersistentVolumeFacts } from '../../common';
 import { AssessContext } from '../context';
 
 /**

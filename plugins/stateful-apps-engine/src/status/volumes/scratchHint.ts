@@ -1,8 +1,6 @@
-import { ANNOTATION_DATA_VOLUMES } from '../../annotations';
-import { VolumeView } from '../../model';
+import { ANNOTATION_DATA_VOLUMES, nameVolumes, VolumeView } from '../../common';
 import { AssessContext } from '../context';
 import { reportedDirectory } from './dataLocation';
-import { nameVolumes } from './dataSurvival';
 import { volumeViews } from './volumeViews';
 
 /**

@@ -1,21 +1,6 @@
-import { PodVolumeFacts, StatefulSetFacts } from '../../model';
+import { PodVolumeFacts, templateOnly } from '../../common';
 import { AssessContext } from '../context';
 import { coveringMount } from './dataLocation';
-
-/** The volumes that are the same in every pod. A PVC template overrides a volume of its name. */
-function templateOnly({
-  templateVolumes,
-  claimTemplates,
-}: StatefulSetFacts): PodVolumeFacts[] {
-  return templateVolumes.filter(({ name }) =>
-    claimTemplates.every(it => it.name !== name),
-  );
-}
-
-/** The PVCs that the pod template names. All replicas mount them, and nothing recreates them. @internal */
-export function namedClaims(set: StatefulSetFacts): string[] {
-  return templateOnly(set).flatMap(({ claimName }) => claimName ?? []);
-}
 
 /** The PVC or `hostPath` on which all Consul servers have the same data directory. */
 export function sharedDataVolume({

@@ -1,7 +1,11 @@
-import { listFirst, listNames } from '../../lib/format';
-import { ClaimFacts, ClaimTemplateFacts } from '../../model';
+import {
+  ClaimFacts,
+  ClaimTemplateFacts,
+  listFirst,
+  listNames,
+  sizeText,
+} from '../../common';
 import { AssessContext } from '../context';
-import { sizeText } from './wording';
 
 /** The PVCs of one template that request another size than it does. */
 export interface SizeDrift {

@@ -1,14 +1,14 @@
-import { asSentence } from '../../lib/json';
-import { shellCommand } from '../../lib/shell';
 import {
+  asSentence,
   ClaimFacts,
   COPY_KEYS,
   copyExpiryOf,
   copyPodName,
   EventFacts,
+  shellCommand,
   SnapshotCopyView,
   StatefulSetFacts,
-} from '../../model';
+} from '../../common';
 import { AssessContext } from '../context';
 import { lastSeen, newest, quoteDriver } from '../waits/events';
 import { findClaimWait } from '../waits/findWait';

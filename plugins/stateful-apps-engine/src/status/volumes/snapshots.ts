@@ -1,26 +1,19 @@
-import { appUidOf } from '../../lib/appUid';
 import {
+  appUidOf,
   ClaimFacts,
-  ClaimView,
-  IdentityView,
-  parseAsideClaim,
+  namedClaims,
+  ordinalOfClaim,
   SnapshotsView,
   SnapshotView,
   StatefulSetFacts,
   VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
-} from '../../model';
+} from '../../common';
 import { AssessContext } from '../context';
-import { namedClaims } from './sharedVolumes';
 import { snapshotCopyView } from './snapshotCopy';
 
 /** Another tool can keep thousands of single snapshots, and every view carries the list. */
 export const LISTED = 100;
-
-/** The ordinal in the name of a replica's PVC. */
-export function ordinalOfClaim(name: string): number {
-  return Number(name.slice(name.lastIndexOf('-') + 1));
-}
 
 /** The replica that a PVC belongs to. One that the pod template names counts as the first replica's. */
 export function replicaOfClaim(set: StatefulSetFacts, name: string): number {
@@ -41,32 +34,6 @@ export function writableNamedClaims(set: StatefulSetFacts): string[] {
       );
     }),
   );
-}
-
-/** The name by which a request restores a snapshot together with its set. @internal */
-export function setNameOf({
-  set,
-  scheduledSet,
-  name,
-}: Pick<SnapshotView, 'set' | 'scheduledSet' | 'name'>): string {
-  return set ?? scheduledSet ?? name;
-}
-
-/** The ordinals that snapshots apply to. An app that is scaled to zero still has its PVCs. */
-export function snapshotOrdinals(
-  identities: ReadonlyArray<Pick<IdentityView, 'role' | 'ordinal'>>,
-  leftovers: readonly ClaimView[],
-): number[] {
-  const ordinals = identities.some(it => it.role === 'replica')
-    ? identities.flatMap(it => (it.role === 'replica' ? it.ordinal : []))
-    : [
-        // The PVC of a pod that is still stopping is no leftover yet.
-        ...identities.map(it => it.ordinal),
-        ...leftovers.flatMap(({ name }) =>
-          parseAsideClaim(name) ? [] : ordinalOfClaim(name),
-        ),
-      ];
-  return [...new Set(ordinals)];
 }
 
 /** Whether a snapshot or a replaced volume is from an earlier app of the same name. @internal */

@@ -1,12 +1,12 @@
-import { hasUnknownDriver } from '../../kubernetes/storageDrivers';
-import { listFirst } from '../../lib/format';
 import {
   ClaimFacts,
+  hasUnknownDriver,
+  listFirst,
   PersistentVolumeFacts,
   PodVolumeFacts,
   SingleCopy,
   VolumeView,
-} from '../../model';
+} from '../../common';
 import { AssessContext } from '../context';
 import { hasData, isLive, unknownReason } from '../contextQueries';
 import { isPinnedToHost, pinnedNodes } from './nodeAffinity';

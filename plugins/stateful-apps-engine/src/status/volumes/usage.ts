@@ -1,4 +1,4 @@
-import { AppView, VolumeUsageFacts, VolumeView } from '../../model';
+import { VolumeUsageFacts, VolumeView } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { timeSince } from '../contextQueries';
 
@@ -125,16 +125,4 @@ export function usageView(
 /** Whether a PVC is known to have so much space that it cannot count as filling. */
 export function hasRoom({ usedPercent }: VolumeView): boolean {
   return usedPercent !== undefined && usedPercent < 100 * (1 - FILLING_BELOW);
-}
-
-/** The `usedPercent` of the app's fullest PVC. `undefined` if none is measured. */
-export function fullestPercent({ identities }: AppView): number | undefined {
-  let fullest: number | undefined;
-  for (const { volumes } of identities) {
-    for (const { usedPercent } of volumes) {
-      if (usedPercent !== undefined)
-        fullest = Math.max(fullest ?? 0, usedPercent);
-    }
-  }
-  return fullest;
 }

@@ -3,7 +3,7 @@ import {
   PodVolumeFacts,
   VolumeMountFacts,
   VolumeView,
-} from '../../model';
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { hasData, unknownReason } from '../contextQueries';
 import { restartsAfterExit } from '../identityState';

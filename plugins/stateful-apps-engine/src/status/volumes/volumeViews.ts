@@ -1,15 +1,19 @@
-import { memoize } from '../../lib/memoize';
-import { StatefulSetFacts, VolumeMountFacts, VolumeView } from '../../model';
+import {
+  containerDirectory,
+  isClearedWithPod,
+  memoize,
+  StatefulSetFacts,
+  VolumeMountFacts,
+  VolumeView,
+} from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { classifyVolumes, VolumeUse } from './classifyVolumes';
-import { containerDirectory } from './containerDirectory';
 import {
   DataLocation,
   identityVolumes,
   locateData,
   reportedDirectory,
 } from './dataLocation';
-import { isClearedWithPod } from './dataSurvival';
 import { volumeView } from './volumeView';
 
 type Survival = Pick<VolumeView, 'survival' | 'sentence'>;

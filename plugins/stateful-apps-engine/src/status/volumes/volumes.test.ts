@@ -1,7 +1,11 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
-import { AppInputs, PodVolumeFacts, VolumeView } from '../../model';
+import {
+  AppInputs,
+  PodVolumeFacts,
+  summarizeApp,
+  VolumeView,
+} from '../../common';
 import { assessApp } from '../assessApp';
-import { summarizeApp } from '../views/summarizeApp';
 
 function dataVolume(
   name: FixtureName,

@@ -1,4 +1,4 @@
-import { EventFacts, VolumeSnapshotFacts, WaitView } from '../../model';
+import { EventFacts, VolumeSnapshotFacts, WaitView } from '../../common';
 
 const MINUTE_MS = 60_000;
 

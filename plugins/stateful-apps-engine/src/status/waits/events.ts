@@ -1,5 +1,4 @@
-import { cleanText } from '../../lib/text';
-import { EventFacts, Evidence } from '../../model';
+import { cleanText, EventFacts, Evidence } from '../../common';
 import { evidence, VALUE_LENGTH } from '../checks/check';
 
 /** When an event was last reported, in milliseconds. */

@@ -1,4 +1,4 @@
-import { AppInputs, ClaimFacts, EventFacts, PodFacts } from '../../model';
+import { AppInputs, ClaimFacts, EventFacts, PodFacts } from '../../common';
 import { THRESHOLDS } from '../thresholds';
 import { isPinnedToHost } from '../volumes/nodeAffinity';
 import { firstSeen, lastSeen, newest } from './events';

@@ -1,4 +1,4 @@
-import { AppInputs, PodFacts } from '../../model';
+import { AppInputs, PodFacts } from '../../common';
 import { THRESHOLDS } from '../thresholds';
 import { findWait } from './findWait';
 import { isLasting, UNANNOUNCED_MS, WAITS } from './WAITS';

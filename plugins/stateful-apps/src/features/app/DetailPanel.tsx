@@ -4,7 +4,6 @@ import { lazy, Suspense } from 'react';
 import { useNavigate } from 'react-router-dom';
 import { QueryResult } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
-import { Advice } from '../advice/Advice';
 import { BackupsSection } from '../backups/BackupsSection';
 import { AddressAndImages } from '../board/AddressAndImages';
 import { setFacts } from '../board/model/statefulSet';
@@ -13,19 +12,24 @@ import { SetSection } from '../board/SetSection';
 import { Settings } from '../board/Settings';
 import { WhatIf } from '../forecast/WhatIf';
 import { HistoryLanes } from '../history/HistoryLanes';
+import { Timeline } from '../history/timeline/Timeline';
 import { Logs } from '../logs/Logs';
+import { PastRepairs } from '../operations/PastRepairs';
 import { Placement } from '../placement/Placement';
-import { PastRepairs } from '../repair/PastRepairs';
+import { Advice } from '../recommendations/Advice';
 import { ServerViews } from '../serverViews/ServerViews';
-import { Timeline } from '../timeline/Timeline';
 import { Volumes } from '../volumes/Volumes';
 import { SubTabs } from './subTabs';
 
 const RaftTrends = lazy(() =>
-  import('../trends/RaftTrends').then(it => ({ default: it.RaftTrends })),
+  import('../history/trends/RaftTrends').then(it => ({
+    default: it.RaftTrends,
+  })),
 );
 const VolumeTrends = lazy(() =>
-  import('../trends/VolumeTrends').then(it => ({ default: it.VolumeTrends })),
+  import('../history/trends/VolumeTrends').then(it => ({
+    default: it.VolumeTrends,
+  })),
 );
 
 /** The content of a sub-tab other than Overview. */

@@ -9,11 +9,11 @@ import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import { acceptLossCommand } from '../../model/headlineModel';
-import { RecoveryOffer } from '../backups/RestoreOffers';
-import { NextButtons } from '../repair/OfferButtons';
-import { RepairButton } from '../repair/RepairButton';
-import { useOpenRepair } from '../repair/useOpenRepair';
-import { runningRepair } from '../repair/useRepairs';
+import { NextButtons } from '../operations/OfferButtons';
+import { RepairButton } from '../operations/RepairButton';
+import { RecoveryOffer } from '../operations/restore/RestoreOffers';
+import { useOpenRepair } from '../operations/useOpenRepair';
+import { runningRepair } from '../operations/useRepairs';
 
 /** The buttons that answer an app's status. There are none while an operation runs. */
 export function StatusActions(props: {

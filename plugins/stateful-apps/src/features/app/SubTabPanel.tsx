@@ -13,7 +13,7 @@ import { visibleText } from '../../model/text';
 import { Board } from '../board/Board';
 import { FailedClients } from '../board/FailedClients';
 import { boardModel } from '../board/model/board';
-import { PastRepairs } from '../repair/PastRepairs';
+import { PastRepairs } from '../operations/PastRepairs';
 import { ClaimTable } from '../volumes/ClaimTable';
 import { MissingOwnersNotice, NoOwner } from './NoOwner';
 import { SubTabs } from './subTabs';

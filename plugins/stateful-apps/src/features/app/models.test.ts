@@ -4,7 +4,7 @@ import { NOW } from '../../__testUtils__/now';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { boardModel } from '../board/model/board';
 import { overviewModel } from '../board/overviewModel';
-import { timelineModel } from '../timeline/model';
+import { timelineModel } from '../history/timeline/model';
 import { retentionFacts, volumeRows } from '../volumes/model';
 import { noticesModel } from './model';
 import { stripModel } from './stripModel';

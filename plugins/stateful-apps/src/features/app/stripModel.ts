@@ -1,9 +1,9 @@
 import { AppView, BackupStatus } from '@stateful-apps/backstage-plugin-common';
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { storageAppearance, Tone } from '../../model/appearance';
+import { statusTone } from '../../model/backups';
 import { formatAge } from '../../model/format';
 import { Translate } from '../../translations/Translate';
-import { statusTone } from '../backups/model';
 import { SubTab } from './subTabs';
 
 /** One entry of the summary strip. */

@@ -10,7 +10,7 @@ import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { EntityStateful } from '../entity/EntityStateful';
 import { Fleet } from '../fleet/Fleet';
-import { writeOpenRepair } from '../repair/useOpenRepair';
+import { writeOpenRepair } from '../operations/useOpenRepair';
 
 const server = mockServer();
 

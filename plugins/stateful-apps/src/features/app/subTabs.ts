@@ -10,7 +10,7 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import useAsync from 'react-use/esm/useAsync';
 import { useAccess } from '../../hooks/useAccess';
-import { useSupportsBackups } from '../backups/useBackups';
+import { useSupportsBackups } from '../../hooks/useBackups';
 import { LogTopic } from '../logs/model';
 
 const SUB_TABS = [

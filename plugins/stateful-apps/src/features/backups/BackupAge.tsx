@@ -6,7 +6,7 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { statusText, statusTone } from './model';
+import { statusText, statusTone } from '../../model/backups';
 
 const useStyles = makeStyles(
   {

@@ -3,12 +3,12 @@ import { BackupRun } from '@stateful-apps/backstage-plugin-common';
 import { useContext } from 'react';
 import { Collapsible } from '../../components/Collapsible';
 import { SmallTable } from '../../components/SmallTable';
+import { useBackupStyles } from '../../components/useBackupStyles';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
+import { longestGapMs } from '../../model/backups';
 import { formatAge, formatBytes, formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
-import { longestGapMs } from './model';
-import { useBackupStyles } from './useBackupStyles';
 
 /** Recent attempts: how many failed, the longest gap, and each attempt on request. */
 export function BackupRuns({ runs }: { runs: BackupRun[] }) {

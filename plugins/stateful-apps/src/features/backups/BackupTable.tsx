@@ -8,15 +8,15 @@ import { useState } from 'react';
 import { SmallTable } from '../../components/SmallTable';
 import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
+import { useBackupStyles } from '../../components/useBackupStyles';
 import { UserLink } from '../../components/UserLink';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Tone } from '../../model/appearance';
+import { cautionsOf, mayCompare } from '../../model/backups';
 import { formatBytes, formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
-import { cautionsOf, mayCompare } from './model';
 import { BackupActions } from './useBackupActions';
-import { useBackupStyles } from './useBackupStyles';
 
 const FIRST_ROWS = 5;
 const OPERATIONS = ['compare', 'restore', 'download', 'rehearse'] as const;

@@ -1,11 +1,11 @@
 import Button from '@material-ui/core/Button';
 import { AppRef, BackupsView } from '@stateful-apps/backstage-plugin-common';
 import { useRef, useState } from 'react';
+import { useBackupStyles } from '../../components/useBackupStyles';
 import { useText } from '../../hooks/useText';
-import { useOpenRepair } from '../repair/useOpenRepair';
+import { useOpenRepair } from '../operations/useOpenRepair';
 import { OtherBackupDialog } from './OtherBackupDialog';
 import { BackupActions } from './useBackupActions';
-import { useBackupStyles } from './useBackupStyles';
 
 /** The buttons that add a backup, or bring one from elsewhere. */
 export function BackupToolbar(props: {

@@ -10,19 +10,19 @@ import {
 import { useContext, useState } from 'react';
 import { errorMessage } from '../../api/errors';
 import { Button } from '../../components/Button';
+import { useBackupStyles } from '../../components/useBackupStyles';
+import { useBackups } from '../../hooks/useBackups';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { formatAge, formatBytes, formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
-import { useOpenRepair } from '../repair/useOpenRepair';
+import { useOpenRepair } from '../operations/useOpenRepair';
 import { BackupRuns } from './BackupRuns';
 import { BackupTable } from './BackupTable';
 import { BackupToolbar } from './BackupToolbar';
 import { CompareDialog } from './CompareDialog';
 import { MissingData } from './MissingData';
 import { useBackupActions } from './useBackupActions';
-import { useBackups } from './useBackups';
-import { useBackupStyles } from './useBackupStyles';
 
 const useStyles = makeStyles(
   theme => ({

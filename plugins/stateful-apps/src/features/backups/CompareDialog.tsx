@@ -5,9 +5,9 @@ import DialogActions from '@material-ui/core/DialogActions';
 import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
+import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
-import { makeStyles } from '@material-ui/core/styles';
 import {
   AppView,
   BackupsView,
@@ -18,13 +18,13 @@ import { cleanPrefix } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
 import { AsyncContent } from '../../components/AsyncContent';
+import { useBackupStyles } from '../../components/useBackupStyles';
+import { useBackupDiff } from '../../hooks/useBackups';
 import { useText } from '../../hooks/useText';
+import { fitsOneRestore } from '../../model/backups';
 import { formatTime } from '../../model/format';
-import { repairName } from '../repair/model/repairName';
-import { KeyChanges } from './KeyChanges';
-import { fitsOneRestore } from './model';
-import { useBackupDiff } from './useBackups';
-import { useBackupStyles } from './useBackupStyles';
+import { repairName } from '../operations/model/repairName';
+import { KeyChanges } from '../operations/restore/KeyChanges';
 
 /** Each comparison makes Consul write a snapshot, so wait until the typing pauses. */
 const TYPING_PAUSE_MS = 600;

@@ -9,11 +9,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { annotateCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { CopyButton } from '../../components/Copy';
+import { useBackupStyles } from '../../components/useBackupStyles';
 import { useText } from '../../hooks/useText';
+import { mayCompare } from '../../model/backups';
 import { formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
-import { mayCompare } from './model';
-import { useBackupStyles } from './useBackupStyles';
 
 /** Points to the backup that holds data which the cluster lacks. */
 export function MissingData(props: {

@@ -13,13 +13,13 @@ import { useId, useState } from 'react';
 import { errorMessage } from '../../api/errors';
 import { StatefulAppsApi } from '../../api/StatefulAppsApi';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
+import { useBackupStyles } from '../../components/useBackupStyles';
 import { useAppQuery } from '../../hooks/useAppQuery';
+import { useBackups } from '../../hooks/useBackups';
 import { useKnownApps } from '../../hooks/useKnownApps';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
-import { useBackups } from './useBackups';
-import { useBackupStyles } from './useBackupStyles';
 
 function BackupSelect(props: {
   source: AppRef;

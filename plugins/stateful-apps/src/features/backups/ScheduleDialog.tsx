@@ -28,10 +28,10 @@ import { Button } from '../../components/Button';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import { visibleSentence, visibleText } from '../../model/text';
-import { useApproval } from '../repair/useApproval';
-import { useRepairPlan } from '../repair/usePlan';
-import { useRepairRun } from '../repair/useRepairRun';
-import { useRepairs } from '../repair/useRepairs';
+import { useApproval } from '../operations/useApproval';
+import { useRepairPlan } from '../operations/usePlan';
+import { useRepairRun } from '../operations/useRepairRun';
+import { useRepairs } from '../operations/useRepairs';
 
 const CHOICES = ['nightly', 'sixHours', 'custom', 'off'] as const;
 const PRESETS = { nightly: '0 3 * * *', sixHours: '6h', off: 'off' };

@@ -1,13 +1,11 @@
-import {
-  AppInputs,
-  assessApp,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { assessApp } from '@stateful-apps/engine/status';
 import {
   approvedRun,
   loadFixture,
   withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/testUtils';
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';

@@ -1,7 +1,4 @@
-import {
-  approvedRun,
-  restorePlanView,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { approvedRun, restorePlanView } from '@stateful-apps/engine/testUtils';
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { consulView } from '../../__testUtils__/appView';

@@ -25,7 +25,7 @@ const RowBoard = lazy(() =>
   import('./RowBoard').then(module => ({ default: module.RowBoard })),
 );
 const Inspector = lazy(() =>
-  import('../inspect/Inspector').then(module => ({
+  import('./inspect/Inspector').then(module => ({
     default: module.Inspector,
   })),
 );

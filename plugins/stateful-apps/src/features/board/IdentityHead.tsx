@@ -4,7 +4,7 @@ import { ChangingText } from '../../components/ChangingText';
 import { StepTime } from '../../components/StepTime';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
-import { RepairMenu } from '../repair/RepairMenu';
+import { RepairMenu } from '../operations/RepairMenu';
 import { IdentityModel } from './model/board';
 
 const useStyles = makeStyles(

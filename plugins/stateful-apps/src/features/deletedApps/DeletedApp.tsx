@@ -23,7 +23,9 @@ import { visibleText } from '../../model/text';
 import { DeletedSets } from './DeletedSets';
 
 const PastTimeline = lazy(() =>
-  import('../timeline/Timeline').then(it => ({ default: it.PastTimeline })),
+  import('../history/timeline/Timeline').then(it => ({
+    default: it.PastTimeline,
+  })),
 );
 
 const REFRESH_MS = 10_000;

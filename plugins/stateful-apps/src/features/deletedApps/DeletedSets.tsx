@@ -21,7 +21,7 @@ import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
-import { ClaimTable } from './ClaimTable';
+import { ClaimTable } from '../volumes/ClaimTable';
 
 /** The pods of a deleted StatefulSet hold their PVCs for a while, so the first answer can be empty. */
 const REFRESH_MS = 30_000;

@@ -11,6 +11,7 @@ import {
 import { useSyncExternalStore } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
+import { FleetViews } from '../../components/FleetViews';
 import { InlineCode } from '../../components/InlineCode';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
@@ -22,8 +23,7 @@ import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
 import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
-import { RUN_TONES } from '../repair/model/run';
-import { FleetViews } from './FleetViews';
+import { RUN_TONES } from '../operations/model/run';
 
 /** Shortens instructions, which the run's own page has. A success ends with its losses and tasks, so it stays whole. */
 const MAX_RESULT = 160;

@@ -2,11 +2,8 @@ import {
   ForecastQuestion,
   ForecastView,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  drainOrder,
-  forecast,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { drainOrder, forecast } from '@stateful-apps/engine/forecast';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { consulView } from '../../__testUtils__/appView';

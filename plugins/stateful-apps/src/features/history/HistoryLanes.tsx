@@ -12,15 +12,15 @@ import {
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { QUIET_LANES_POLL_MS } from '../../live/pollIntervals';
+import { historyLanes, indexAt, Lane, mostEventful } from './model';
+import { Band, Legend, Mark, Textures } from './symbols';
 import {
   indexAfterKey,
   TimeAxis,
   TimeScale,
   timeScale,
-} from '../trends/TimeAxis';
-import { TrendsSection } from '../trends/TrendsSection';
-import { historyLanes, indexAt, Lane, mostEventful } from './model';
-import { Band, Legend, Mark, Textures } from './symbols';
+} from './trends/TimeAxis';
+import { TrendsSection } from './trends/TrendsSection';
 
 const COMPACT_REPLICAS = 5;
 /** With more lanes than this, each lane is thinner. */

@@ -8,9 +8,9 @@ import { useSearchParams } from 'react-router-dom';
 import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import { statefulAppsApiRef } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
+import { FleetViews } from '../../components/FleetViews';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
-import { FleetViews } from '../fleet/FleetViews';
 import { OpenManual } from '../manual/ReasonLink';
 import { ClusterAnswer } from './ClusterAnswer';
 import {

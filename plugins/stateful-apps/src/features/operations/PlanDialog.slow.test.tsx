@@ -1,14 +1,12 @@
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
 import {
   approvedRun,
   loadFixture,
   onEmptyDir,
   quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/testUtils';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';

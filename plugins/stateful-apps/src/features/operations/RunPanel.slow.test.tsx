@@ -1,9 +1,6 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  approvedRun,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { approvedRun, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';

@@ -16,11 +16,11 @@ import { UserLink } from '../../components/UserLink';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
-import { RestoreFollowUp } from '../backups/RestoreOffers';
 import { GuideLinks } from '../manual/GuideLinks';
 import { Elapsed } from './Elapsed';
 import { runModel } from './model/run';
 import { NextButtons } from './OfferButtons';
+import { RestoreFollowUp } from './restore/RestoreOffers';
 import { SavedFiles } from './SavedFiles';
 import { StepNotes, StepProgress } from './StepProgress';
 

@@ -1,14 +1,11 @@
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import {
-  assessApp,
-  planRepair,
-  whyNoConsent,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair, whyNoConsent } from '@stateful-apps/engine/operations';
+import { assessApp } from '@stateful-apps/engine/status';
 import {
   approvedRun,
   loadFixture,
   withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/testUtils';
 import { screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';

@@ -1,9 +1,6 @@
 import { RepairRun, RepairsView } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  approvedRun,
-  quorumLostInputs,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { approvedRun, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import { act, renderHook } from '@testing-library/react';
 import { consulView } from '../../__testUtils__/appView';
 import { withApi } from '../../__testUtils__/withApi';

@@ -24,9 +24,9 @@ import { sharedStore } from '../../live/LiveStore';
 import { failureModel } from '../../model/failureModel';
 import { troublesOf } from '../../model/troubles';
 import { rootRouteRef } from '../../routes';
+import { DeletedAppAlert } from '../deletedApps/DeletedApp';
 import { AppLine } from '../entity/AppLine';
 import { ClusterProblems } from '../fleet/ClusterProblems';
-import { DeletedAppAlert } from '../volumes/DeletedApp';
 
 const MAX_LINES = 5;
 const POLL_MS = 10_000;

@@ -1,6 +1,6 @@
 import { AdviceView } from '@stateful-apps/backstage-plugin-common';
-import { advise } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { advise } from '@stateful-apps/engine/recommendations';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { consulView } from '../../__testUtils__/appView';

@@ -1,6 +1,6 @@
 import ButtonBase from '@material-ui/core/ButtonBase';
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
 import ExpandLessIcon from '@material-ui/icons/ExpandLess';
 import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '@stateful-apps/backstage-plugin-common';
@@ -13,8 +13,8 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
-import { isRemedyFor } from '../repair/model/remedies';
-import { NextButtons, OfferButtons } from '../repair/OfferButtons';
+import { isRemedyFor } from '../operations/model/remedies';
+import { NextButtons, OfferButtons } from '../operations/OfferButtons';
 import { AdviceEntryModel } from './model';
 
 const useStyles = makeStyles(

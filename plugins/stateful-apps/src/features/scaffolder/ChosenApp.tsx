@@ -8,15 +8,15 @@ import {
   neededRecovery,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode } from 'react';
-import { InlineCode } from '../../../components/InlineCode';
-import { LoadError } from '../../../components/LoadError';
-import { useIsOutdated } from '../../../components/useIsOutdated';
-import { ServerClock } from '../../../hooks/useNow';
-import { useStatefulApp } from '../../../hooks/useStatefulApp';
-import { useTemplateLink } from '../../../hooks/useTemplateLink';
-import { useText } from '../../../hooks/useText';
-import { headlineModel } from '../../../model/headlineModel';
-import { visibleSentence } from '../../../model/text';
+import { InlineCode } from '../../components/InlineCode';
+import { LoadError } from '../../components/LoadError';
+import { useIsOutdated } from '../../components/useIsOutdated';
+import { ServerClock } from '../../hooks/useNow';
+import { useStatefulApp } from '../../hooks/useStatefulApp';
+import { useTemplateLink } from '../../hooks/useTemplateLink';
+import { useText } from '../../hooks/useText';
+import { headlineModel } from '../../model/headlineModel';
+import { visibleSentence } from '../../model/text';
 
 const TEMPLATES = {
   quorum: 'repair-consul-cluster',

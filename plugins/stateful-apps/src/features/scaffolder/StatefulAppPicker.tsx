@@ -11,7 +11,7 @@ import { useKnownApps } from '../../hooks/useKnownApps';
 import { useText } from '../../hooks/useText';
 import { appAppearance } from '../../model/appearance';
 import { visibleText } from '../../model/text';
-import { ChosenApp, readApp } from './recovery/ChosenApp';
+import { ChosenApp, readApp } from './ChosenApp';
 
 /** Picks one of the apps that the user may see, listed worst first. */
 export function StatefulAppPicker(

@@ -1,7 +1,7 @@
 import { getComponentData } from '@backstage/core-plugin-api';
 import { Stepper } from '@backstage/plugin-scaffolder-react/alpha';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { planRepair } from '@stateful-apps/engine/operations';
+import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 // eslint-disable-next-line no-restricted-imports -- The test renders the shipped template.

@@ -1,12 +1,7 @@
 import { ServerViewsView } from '@stateful-apps/backstage-plugin-common';
-import {
-  AppInputs,
-  compareServerViews,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  FixtureName,
-  loadFixture,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import { compareServerViews } from '@stateful-apps/engine/status';
+import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { appView, consulView } from '../../__testUtils__/appView';

@@ -6,7 +6,7 @@ import { Section } from '../../components/Section';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
-import { OfferButtons } from '../repair/OfferButtons';
+import { OfferButtons } from '../operations/OfferButtons';
 
 /** The pod that has a snapshot's data: how to enter it, and when it expires. */
 export function SnapshotCopy({ view }: { view: AppView }) {

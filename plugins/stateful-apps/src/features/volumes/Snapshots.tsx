@@ -14,7 +14,7 @@ import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
-import { OfferButtons } from '../repair/OfferButtons';
+import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 
 const COLUMNS = ['name', 'replica', 'age', 'size', 'state', 'policy'] as const;

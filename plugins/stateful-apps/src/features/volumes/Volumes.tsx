@@ -8,7 +8,7 @@ import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Fact } from '../../model/Fact';
-import { OfferButtons } from '../repair/OfferButtons';
+import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 import { retentionFacts, VolumeRow, volumeRows } from './model';
 import { SnapshotCopy } from './SnapshotCopy';

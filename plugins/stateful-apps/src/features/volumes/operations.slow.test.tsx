@@ -1,13 +1,7 @@
-import {
-  assessApp,
-  COPY_KEYS,
-  planRepair,
-  withOperation,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { COPY_KEYS } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair, withOperation } from '@stateful-apps/engine/operations';
+import { assessApp } from '@stateful-apps/engine/status';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
@@ -15,7 +9,7 @@ import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { formatTime } from '../../model/format';
 import { AppBoard } from '../app/AppBoard';
-import { DeletedSets } from './DeletedSets';
+import { DeletedSets } from '../deletedApps/DeletedSets';
 
 describe('volume operations', () => {
   const server = mockServer();

@@ -4,16 +4,16 @@ import { JsonObject } from '@backstage/types';
 import { AppRef, Protection } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
-  assessWithClock,
-  overviewOf,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { overviewOf } from '@stateful-apps/engine/recommendations';
+import { assessWithClock } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { openFileDatabase } from '../../../__testUtils__/openFileDatabase';
 import { Clock } from '../../../lib/clock';
 import { openDatabase } from '../../../lib/database/openDatabase';
-import { AppStore } from '../../../state/AppStore';
+import { AppStore } from '../../../status/AppStore';
 import { BackupStatuses } from '../../runs/BackupStatuses';
 import { readBackupSettings } from '../../settings';
 import { createRunParts, startSchedules } from '../../startSchedules';

@@ -5,11 +5,8 @@ import {
   projectObject,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  loadFixture,
-  withSnapshots,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { Clock, isoTime } from '../../../lib/clock';
 
 export const CLAIMS = ['www-web-0', 'www-web-1'];

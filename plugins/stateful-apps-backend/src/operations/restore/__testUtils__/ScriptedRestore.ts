@@ -1,4 +1,4 @@
-import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import {
   buildSnapshot,
   keyRecord,

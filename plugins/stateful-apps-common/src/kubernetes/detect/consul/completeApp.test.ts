@@ -1,4 +1,4 @@
-import { loadManifest } from '../../../__fixtures__/loadManifest';
+import { loadManifest } from '@stateful-apps/engine/testUtils';
 import { ConsulConfigFacts, DetectedApp } from '../../../model';
 import { detectApp } from '../detectApp';
 import { completeApp, withoutTemplateSettings } from './completeApp';

@@ -1,10 +1,9 @@
-import { evidence } from '../../../assess/checks/check';
-import { keepsRaftData } from '../../../assess/consul/keepsData';
-import { leftoverData } from '../../../assess/consul/leftData';
-import { ServerView } from '../../../assess/consul/serverView';
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { shellCommand } from '../../../lib/shell';
-import { ClaimFacts } from '../../../model';
+import { ClaimFacts, shellCommand } from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { keepsRaftData } from '../../../status/consul/keepsData';
+import { leftoverData } from '../../../status/consul/leftData';
+import { ServerView } from '../../../status/consul/serverView';
+import { AssessContext, IdentitySlot } from '../../../status/context';
 import { Fence, PodTermination } from '../RepairFacts';
 import { dataVolumeOf, isEmptyServer } from '../serverState';
 

@@ -4,7 +4,7 @@ import {
   ConsulProbe,
   MemberProbe,
   PersistentVolumeFacts,
-} from '../../../model';
+} from '../../../common';
 import {
   LOST_AT,
   LOST_IDS,

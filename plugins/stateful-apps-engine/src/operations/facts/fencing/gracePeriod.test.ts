@@ -1,6 +1,5 @@
-import { nextHistory } from '../../../assess/history/history';
-import { projectObject } from '../../../kubernetes/projectObject';
-import { IdentityIncarnations } from '../../../model';
+import { IdentityIncarnations, projectObject } from '../../../common';
+import { nextHistory } from '../../../status/history/history';
 import {
   LOST_AT,
   LOST_IDS,

@@ -1,7 +1,7 @@
-import { evidence } from '../../../assess/checks/check';
-import { AssessContext } from '../../../assess/context';
-import { outageOf } from '../../../assess/hostsOff';
-import { Evidence, GuardResult, UnconfirmedHost } from '../../../model';
+import { Evidence, GuardResult, UnconfirmedHost } from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { AssessContext } from '../../../status/context';
+import { outageOf } from '../../../status/hostsOff';
 import { hostOffCommand, hostOffEvidence } from '../confirmations';
 
 /**

@@ -1,12 +1,11 @@
-import { evidence } from '../../../assess/checks/check';
-import { AssessContext } from '../../../assess/context';
+import { NodeFacts, shellCommand } from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { AssessContext } from '../../../status/context';
 import {
   isLive,
   timeSince,
   unknownReason,
-} from '../../../assess/contextQueries';
-import { shellCommand } from '../../../lib/shell';
-import { NodeFacts } from '../../../model';
+} from '../../../status/contextQueries';
 import { Fence, PodTermination } from '../RepairFacts';
 import { findLostHost } from './lostHosts';
 

@@ -1,5 +1,5 @@
-import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
-import { AppInputs, ConsulProbe } from '../../../model';
+import { annotatedBy } from '../../../__testUtils__/annotatedBy';
+import { AppInputs, ConsulProbe } from '../../../common';
 import {
   LOST_IDS,
   onEmptyDir,

@@ -1,9 +1,9 @@
-import { hasHiddenLog, ServerView } from '../../../assess/consul/serverView';
-import { AssessContext } from '../../../assess/context';
-import { hostOffConfirmations } from '../../../assess/hostsOff';
+import { RECOVER_BY_HAND } from '../../../common';
+import { hasHiddenLog, ServerView } from '../../../status/consul/serverView';
+import { AssessContext } from '../../../status/context';
+import { hostOffConfirmations } from '../../../status/hostsOff';
 import { leaveCommand } from '../commands';
 import { hostOffCommand, hostOffEvidence } from '../confirmations';
-import { RECOVER_BY_HAND } from '../recoveryGuide';
 import { Fence, KnownServer } from '../RepairFacts';
 import { isEmptyServer, isOnLostNode } from '../serverState';
 

@@ -1,4 +1,4 @@
-import { RepairPlan } from '../../../model';
+import { RepairPlan } from '../../../common';
 import { GeneratedApp } from './hazards';
 
 /**

@@ -8,7 +8,7 @@ import {
 } from '../../../__testUtils__/chartApp';
 import { patroniApp } from '../../../__testUtils__/patroniApp';
 import { readRecording } from '../../../__testUtils__/readRecording';
-import { AppInputs, ConsulProbe } from '../../../model';
+import { AppInputs, ConsulProbe } from '../../../common';
 
 /** What is true of an app, stated independently of the code under test. */
 export interface Truth {

@@ -1,9 +1,9 @@
-import { AppInputs, OPERATIONS } from '../../../model';
+import { AppInputs, OPERATIONS } from '../../../common';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { OperationRequest, planOperation } from '../../plan/planOperation';
+import { SharedCheck } from '../judgePlan';
 import { findHarm } from './findHarm';
 import { APPS, HAZARDS } from './hazards';
-import { SharedCheck } from '../judgePlan';
 
 type Situation = [
   app: keyof typeof APPS,

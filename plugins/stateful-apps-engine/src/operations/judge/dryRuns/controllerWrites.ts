@@ -1,14 +1,14 @@
-import { IdentitySlot } from '../../../assess/context';
-import { isLive } from '../../../assess/contextQueries';
-import { parseQuantity } from '../../../kubernetes/parseQuantity';
-import { creationOf, PlannedWrite } from '../../steps/writes/PlannedWrite';
-import { claimGrowth, podGrowth } from '../../steps/writes/quotas';
 import {
+  parseQuantity,
   RawSet,
   RawTemplate,
-  replicaClaimManifests,
   replicaPod,
-} from '../../steps/writes/setChanges';
+} from '../../../common';
+import { IdentitySlot } from '../../../status/context';
+import { isLive } from '../../../status/contextQueries';
+import { creationOf, PlannedWrite } from '../../steps/writes/PlannedWrite';
+import { claimGrowth, podGrowth } from '../../steps/writes/quotas';
+import { replicaClaimManifests } from '../../steps/writes/setChanges';
 import { hasNothingToLose } from '../prechecks/canStart';
 import { nextRevision } from '../prechecks/startBlockers';
 import { isUp, JudgedApp, Round } from '../Round';

@@ -1,17 +1,20 @@
-import { evidence } from '../../../assess/checks/check';
 import {
+  AppRef,
+  asSentence,
   classifyAdmission,
+  grantFix,
+  GuardResult,
   isAdmissionOutage,
   isDeniedBy,
   isPolicyDenial,
   isQuotaExceeded,
+  listFirst,
   NAME_THE_POLICY,
-} from '../../../kubernetes/admission';
-import { listFirst } from '../../../lib/format';
-import { asSentence } from '../../../lib/json';
-import { shellCommand } from '../../../lib/shell';
-import { AppRef, GuardResult, RepairPlan, RepairRisk } from '../../../model';
-import { grantFix } from '../../../setup/grantFix';
+  RepairPlan,
+  RepairRisk,
+  shellCommand,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
 import {
   describeWrite,
   DryRuns,

@@ -1,18 +1,21 @@
+import {
+  AppInputs,
+  isForwardOnly,
+  RawSet,
+  RawTemplate,
+  RepairAction,
+  RepairRun,
+  RepairStep,
+} from '../../../common';
 import { createForecastCase } from '../../../forecast/ForecastCase';
-import { AppInputs, RepairAction, RepairRun, RepairStep } from '../../../model';
 import { recreatedManifest } from '../../steps/objects/manifests';
-import { isForwardOnly } from '../../steps/progress';
 import { stepWrites } from '../../steps/STEPS';
 import {
   creationOf,
   DRY_RUN_ID,
   PlannedWrite,
 } from '../../steps/writes/PlannedWrite';
-import {
-  changedSpec,
-  RawSet,
-  RawTemplate,
-} from '../../steps/writes/setChanges';
+import { changedSpec } from '../../steps/writes/setChanges';
 import { roundsOf } from '../Round';
 import { controllerWrites } from './controllerWrites';
 

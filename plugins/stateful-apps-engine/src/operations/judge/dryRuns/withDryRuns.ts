@@ -1,8 +1,12 @@
-import { isAdmissionOutage } from '../../../kubernetes/admission';
-import { asSentence } from '../../../lib/json';
-import { AppInputs, GuardResult, RepairPlan } from '../../../model';
+import {
+  AppInputs,
+  asSentence,
+  GuardResult,
+  isAdmissionOutage,
+  RECOVER_BY_HAND,
+  RepairPlan,
+} from '../../../common';
 import { showPodsCommand } from '../../facts/commands';
-import { RECOVER_BY_HAND } from '../../facts/recoveryGuide';
 import { DryRuns, whyUnanswered } from '../../steps/writes/PlannedWrite';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { judgeWrites, WriteJudgement } from './judgeWrites';

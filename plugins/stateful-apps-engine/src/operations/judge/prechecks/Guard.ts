@@ -1,4 +1,4 @@
-import { AdviceReason, GuardResult, RepairGuard } from '../../../model';
+import { AdviceReason, GuardResult, RepairGuard } from '../../../common';
 import { RepairFacts } from '../../facts/RepairFacts';
 
 /**

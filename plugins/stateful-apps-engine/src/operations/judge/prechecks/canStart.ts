@@ -1,9 +1,6 @@
-import { findCertificate } from '../../../assess/consul/certificates';
-import { AssessContext } from '../../../assess/context';
-import { listNames } from '../../../lib/format';
-import { asSentence } from '../../../lib/json';
-import { GuardResult } from '../../../model';
-import { grantFix } from '../../../setup/grantFix';
+import { asSentence, grantFix, GuardResult, listNames } from '../../../common';
+import { findCertificate } from '../../../status/consul/certificates';
+import { AssessContext } from '../../../status/context';
 import { NEW_REVISION } from '../../steps/effects';
 import { Finding, isUp, JudgedApp, Round } from '../Round';
 import { findKeyMismatch } from './gossipKey';

@@ -1,6 +1,5 @@
-import { evidence } from '../../../assess/checks/check';
-import { execCommand } from '../../../lib/shell';
-import { GuardResult } from '../../../model';
+import { execCommand, GuardResult } from '../../../common';
+import { evidence } from '../../../status/checks/check';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';
 import { nobodyElseActsGuard } from './nobodyElseActs';
 

@@ -1,14 +1,13 @@
-import { evidence } from '../../../assess/checks/check';
+import { execCommand, GuardResult } from '../../../common';
+import { evidence } from '../../../status/checks/check';
 import {
   canTransferLeadership,
   transferUnsupportedReason,
-} from '../../../assess/consul/leadershipTransfer';
-import { IdentitySlot } from '../../../assess/context';
-import { isLive } from '../../../assess/contextQueries';
-import { identityVolumes } from '../../../assess/volumes/dataLocation';
-import { terminatingClaimsOf } from '../../../assess/volumes/deletionCost';
-import { execCommand } from '../../../lib/shell';
-import { GuardResult } from '../../../model';
+} from '../../../status/consul/leadershipTransfer';
+import { IdentitySlot } from '../../../status/context';
+import { isLive } from '../../../status/contextQueries';
+import { identityVolumes } from '../../../status/volumes/dataLocation';
+import { terminatingClaimsOf } from '../../../status/volumes/deletionCost';
 import {
   failedGuard,
   OperationCase,

@@ -1,12 +1,15 @@
-import { evidence } from '../../../assess/checks/check';
-import { AssessContext } from '../../../assess/context';
-import { isLive, unknownReason } from '../../../assess/contextQueries';
-import { identityVolumes } from '../../../assess/volumes/dataLocation';
-import { terminatingClaimsOf } from '../../../assess/volumes/deletionCost';
-import { pinnedNodes } from '../../../assess/volumes/nodeAffinity';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { ClaimFacts, GuardResult } from '../../../model';
+import {
+  ClaimFacts,
+  GuardResult,
+  listNames,
+  shellCommand,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { AssessContext } from '../../../status/context';
+import { isLive, unknownReason } from '../../../status/contextQueries';
+import { identityVolumes } from '../../../status/volumes/dataLocation';
+import { terminatingClaimsOf } from '../../../status/volumes/deletionCost';
+import { pinnedNodes } from '../../../status/volumes/nodeAffinity';
 import { Finding, JudgedApp, Round } from '../Round';
 
 function refuse(

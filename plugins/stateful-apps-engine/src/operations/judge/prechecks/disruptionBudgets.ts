@@ -1,20 +1,25 @@
-import { evidence } from '../../../assess/checks/check';
-import { IdentitySlot } from '../../../assess/context';
-import { isLive, unknownReason } from '../../../assess/contextQueries';
-import { isReady } from '../../../assess/identityState';
-import { assessPatroni, patronictl } from '../../../assess/replication/patroni';
-import { whyRoleIsProtected } from '../../../assess/replication/roles';
-import { successorsOf } from '../../../assess/replication/succession';
-import { updatesAtOnce } from '../../../assess/rollout/rollout';
+import {
+  DisruptionBudgetFacts,
+  GuardResult,
+  listFirst,
+  listNames,
+  matchesLabels,
+  RepairStep,
+  shellCommand,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { IdentitySlot } from '../../../status/context';
+import { isLive, unknownReason } from '../../../status/contextQueries';
+import { isReady } from '../../../status/identityState';
+import { assessPatroni, patronictl } from '../../../status/replication/patroni';
+import { whyRoleIsProtected } from '../../../status/replication/roles';
+import { successorsOf } from '../../../status/replication/succession';
+import { updatesAtOnce } from '../../../status/rollout/rollout';
 import {
   describeFailedCount,
   isUnpaced,
   permanentLimit,
-} from '../../../assess/workload';
-import { listFirst, listNames } from '../../../lib/format';
-import { matchesLabels } from '../../../lib/labels';
-import { shellCommand } from '../../../lib/shell';
-import { DisruptionBudgetFacts, GuardResult, RepairStep } from '../../../model';
+} from '../../../status/workload';
 import { RiskFinding } from '../riskRules';
 import { Finding, isUp, JudgedApp, Round } from '../Round';
 import { budgetCheck, recountBudget, refreshHint } from './overlappingBudgets';

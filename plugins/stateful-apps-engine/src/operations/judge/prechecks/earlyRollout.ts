@@ -1,13 +1,12 @@
-import { evidence } from '../../../assess/checks/check';
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { isReady } from '../../../assess/identityState';
+import { GuardResult, wholeSeconds } from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
 import {
   describeReplacedTogether,
   replacedTogether,
-} from '../../../assess/rollout/replacement';
-import { updatesAtOnce } from '../../../assess/rollout/rollout';
-import { wholeSeconds } from '../../../lib/format';
-import { GuardResult } from '../../../model';
+} from '../../../status/rollout/replacement';
+import { updatesAtOnce } from '../../../status/rollout/rollout';
 import { JudgedApp, Round } from '../Round';
 
 /** The working pods that a rolling update would stop at once because they are not yet available, if its strategy allows fewer. */

@@ -1,10 +1,14 @@
-import { drainUnder } from '../../../assess/placement/nodeDrain';
-import { boundVolumes } from '../../../assess/placement/scheduler';
-import { nameVolumes } from '../../../assess/volumes/dataSurvival';
-import { scratchHint } from '../../../assess/volumes/scratchHint';
+import {
+  Forecast,
+  ForecastBlocker,
+  ForecastQuestion,
+  nameVolumes,
+} from '../../../common';
 import { ForecastCase } from '../../../forecast/ForecastCase';
 import { claimsDeletedByScaling } from '../../../forecast/questions/scale';
-import { Forecast, ForecastBlocker, ForecastQuestion } from '../../../model';
+import { drainUnder } from '../../../status/placement/nodeDrain';
+import { boundVolumes } from '../../../status/placement/scheduler';
+import { scratchHint } from '../../../status/volumes/scratchHint';
 import { volumesClearedWith } from '../clearedVolumes';
 
 /** Without members to count, the precheck covers only what Kubernetes does. */

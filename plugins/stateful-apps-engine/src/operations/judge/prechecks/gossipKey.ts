@@ -1,7 +1,6 @@
-import { evidence } from '../../../assess/checks/check';
-import { locateData } from '../../../assess/volumes/dataLocation';
-import { listNames } from '../../../lib/format';
-import { RepairRisk } from '../../../model';
+import { listNames, RepairRisk } from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { locateData } from '../../../status/volumes/dataLocation';
 import { JudgedApp, Round } from '../Round';
 import { joiningEmpty } from './joinBlockers';
 import { Blocker, startFactsOf } from './startBlockers';

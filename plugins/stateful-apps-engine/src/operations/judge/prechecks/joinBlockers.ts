@@ -1,24 +1,24 @@
-import { evidence } from '../../../assess/checks/check';
+import { shellCommand } from '../../../common';
+import { leavesGracefully } from '../../../forecast/replicaFacts';
+import { evidence } from '../../../status/checks/check';
 import {
   knownCertificate,
   renewalStep,
-} from '../../../assess/consul/certificates';
+} from '../../../status/consul/certificates';
 import {
   joinFix,
   JoinTarget,
   joinTargets,
-} from '../../../assess/consul/joinTargets';
-import { keepsRaftData } from '../../../assess/consul/keepsData';
-import { observeAgent } from '../../../assess/consul/observeAgent';
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { identityAt, isLive } from '../../../assess/contextQueries';
+} from '../../../status/consul/joinTargets';
+import { keepsRaftData } from '../../../status/consul/keepsData';
+import { observeAgent } from '../../../status/consul/observeAgent';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { identityAt, isLive } from '../../../status/contextQueries';
 import {
   claimedDirectory,
   identityVolumes,
   locateData,
-} from '../../../assess/volumes/dataLocation';
-import { leavesGracefully } from '../../../forecast/replicaFacts';
-import { shellCommand } from '../../../lib/shell';
+} from '../../../status/volumes/dataLocation';
 import { showStatefulSetCommand } from '../../facts/commands';
 import { JudgedApp, Round } from '../Round';
 import { Blocker, nextRevision, startFactsOf } from './startBlockers';

@@ -1,7 +1,6 @@
-import { keepsRaftData } from '../../../assess/consul/keepsData';
-import { IdentitySlot } from '../../../assess/context';
-import { listNames } from '../../../lib/format';
-import { majorityOf } from '../../../lib/majority';
+import { listNames, majorityOf } from '../../../common';
+import { keepsRaftData } from '../../../status/consul/keepsData';
+import { IdentitySlot } from '../../../status/context';
 import { OperationCase } from '../../facts/OperationCase';
 import { isUp, JudgedApp, Round } from '../Round';
 

@@ -1,17 +1,21 @@
-import { whatIsChecked } from '../../../assess/checked';
-import { evidence } from '../../../assess/checks/check';
-import { isLive } from '../../../assess/contextQueries';
-import { problemsWith } from '../../../assess/members/memberData';
-import { admits } from '../../../assess/placement/placement';
-import { isDataInferred } from '../../../assess/volumes/volumeViews';
+import {
+  Forecast,
+  ForecastQuestion,
+  GuardResult,
+  isPolicyDenial,
+  listNames,
+} from '../../../common';
 import { answerQuestion, runQuestion } from '../../../forecast/forecast';
 import {
   createForecastCase,
   ForecastCase,
 } from '../../../forecast/ForecastCase';
-import { isPolicyDenial } from '../../../kubernetes/admission';
-import { listNames } from '../../../lib/format';
-import { Forecast, ForecastQuestion, GuardResult } from '../../../model';
+import { whatIsChecked } from '../../../status/checked';
+import { evidence } from '../../../status/checks/check';
+import { isLive } from '../../../status/contextQueries';
+import { problemsWith } from '../../../status/members/memberData';
+import { admits } from '../../../status/placement/placement';
+import { isDataInferred } from '../../../status/volumes/volumeViews';
 import { OperationCase } from '../../facts/OperationCase';
 import { volumesClearedWith, withoutDoubtfulLosses } from '../clearedVolumes';
 import { Finding, isUp, Round, setAtRevision } from '../Round';

@@ -3,9 +3,9 @@ import {
   MemberCase,
   memberInputs,
 } from '../../../__fixtures__/memberInputs';
+import { AppInputs, ForecastQuestion, RepairRequest } from '../../../common';
 import { drainOrder } from '../../../forecast/drainOrder';
 import { forecast } from '../../../forecast/forecast';
-import { AppInputs, ForecastQuestion, RepairRequest } from '../../../model';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { nextMove } from '../../nextMove';
 import { planRepair } from '../../planRepair';

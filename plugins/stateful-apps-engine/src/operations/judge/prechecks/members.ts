@@ -1,9 +1,7 @@
-import { reportFacts } from '../../../assess/members/evidence';
-import { MemberState } from '../../../assess/members/memberStates';
+import { GuardResult, listNames, majorityOf } from '../../../common';
 import { ForecastCase } from '../../../forecast/ForecastCase';
-import { listNames } from '../../../lib/format';
-import { majorityOf } from '../../../lib/majority';
-import { GuardResult } from '../../../model';
+import { reportFacts } from '../../../status/members/evidence';
+import { MemberState } from '../../../status/members/memberStates';
 import { Round } from '../Round';
 
 function isStopped({ stopped }: Round, { slot }: MemberState): boolean {

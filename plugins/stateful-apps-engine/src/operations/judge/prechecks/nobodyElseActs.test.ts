@@ -1,4 +1,4 @@
-import { AppInputs, PodFacts } from '../../../model';
+import { AppInputs, PodFacts } from '../../../common';
 import {
   LOST_IDS,
   onEmptyDir,

@@ -1,23 +1,24 @@
-import { describeSource } from '../../../advise/source';
 import {
+  GuardResult,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
+  listNames,
   MANAGED_BY,
-} from '../../../annotations';
-import { evidence } from '../../../assess/checks/check';
-import { keepsRaftData } from '../../../assess/consul/keepsData';
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { serverContainer } from '../../../assess/contextQueries';
-import { isGenerationObserved } from '../../../assess/identityState';
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { keepsRaftData } from '../../../status/consul/keepsData';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { serverContainer } from '../../../status/contextQueries';
+import { isGenerationObserved } from '../../../status/identityState';
 import {
   partitionCommand,
   replacesUnavailable,
   UNREADY_IS_REPLACED,
-} from '../../../assess/rollout/replacement';
-import { findSource } from '../../../assess/source/findSource';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { GuardResult, StatefulSetFacts } from '../../../model';
+} from '../../../status/rollout/replacement';
+import { describeSource } from '../../../status/source/describeSource';
+import { findSource } from '../../../status/source/findSource';
 import { showStatefulSetCommand } from '../../facts/commands';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { missingPause, pausedBy } from '../../facts/sourcePause';

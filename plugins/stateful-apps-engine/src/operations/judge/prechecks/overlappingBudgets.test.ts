@@ -3,7 +3,7 @@ import {
   makeUnready,
   refusalOf,
 } from '../../../__testUtils__/chartApp';
-import { createContext } from '../../../assess/createContext';
+import { createContext } from '../../../status/createContext';
 import { budgets, managedApp } from '../../__testUtils__/managedApp';
 import { planRepair } from '../../planRepair';
 import { budgetCheck, recountBudget } from './overlappingBudgets';

@@ -1,8 +1,10 @@
-import { AssessContext } from '../../../assess/context';
-import { isReady } from '../../../assess/identityState';
-import { matchesLabels } from '../../../lib/labels';
-import { shellCommand } from '../../../lib/shell';
-import { DisruptionBudgetFacts } from '../../../model';
+import {
+  DisruptionBudgetFacts,
+  matchesLabels,
+  shellCommand,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
 
 function countOf(limit: string, pods: number): number {
   const value = parseInt(limit, 10);

@@ -1,20 +1,20 @@
-import { AssessContext } from '../../../assess/context';
-import { isReady } from '../../../assess/identityState';
+import { GuardResult } from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
 import {
   describeMember,
   memberEvidence,
   primaryFix,
-} from '../../../assess/replication/checks';
-import { replicationEvidence } from '../../../assess/replication/description';
-import { assessPatroni, patronictl } from '../../../assess/replication/patroni';
+} from '../../../status/replication/checks';
+import { replicationEvidence } from '../../../status/replication/description';
+import { assessPatroni, patronictl } from '../../../status/replication/patroni';
 import {
   describeLostServices,
   roleOf,
-} from '../../../assess/replication/roles';
-import { whyNoSuccessor } from '../../../assess/replication/succession';
-import { updatesAtOnce } from '../../../assess/rollout/rollout';
-import { isDataOpaque } from '../../../assess/workload';
-import { GuardResult } from '../../../model';
+} from '../../../status/replication/roles';
+import { whyNoSuccessor } from '../../../status/replication/succession';
+import { updatesAtOnce } from '../../../status/rollout/rollout';
+import { isDataOpaque } from '../../../status/workload';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';
 import { RiskFinding } from '../riskRules';
 import { Finding, isUp, Round } from '../Round';

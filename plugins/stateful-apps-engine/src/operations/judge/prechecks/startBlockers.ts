@@ -1,14 +1,18 @@
-import { evidence } from '../../../assess/checks/check';
-import { AssessContext } from '../../../assess/context';
-import { isLive, timeSince } from '../../../assess/contextQueries';
-import { isReady } from '../../../assess/identityState';
-import { getsNewestTemplate } from '../../../assess/rollout/replacement';
-import { identityVolumes } from '../../../assess/volumes/dataLocation';
-import { PULL_FAILURES } from '../../../kubernetes/pullFailures';
-import { listNames } from '../../../lib/format';
-import { asSentence } from '../../../lib/json';
-import { shellCommand } from '../../../lib/shell';
-import { GuardResult, PodStartFacts, StatefulSetFacts } from '../../../model';
+import {
+  asSentence,
+  GuardResult,
+  listNames,
+  PodStartFacts,
+  PULL_FAILURES,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { AssessContext } from '../../../status/context';
+import { isLive, timeSince } from '../../../status/contextQueries';
+import { isReady } from '../../../status/identityState';
+import { getsNewestTemplate } from '../../../status/rollout/replacement';
+import { identityVolumes } from '../../../status/volumes/dataLocation';
 import { NEW_REVISION } from '../../steps/effects';
 import { fitsAsReplacement } from '../../steps/writes/quotas';
 import { Round } from '../Round';

@@ -1,9 +1,10 @@
-import { completedSet } from '../../../assess/createContext';
 import {
+  AppInputs,
+  RepairRisk,
   versionInTag,
   whyNotVersionStep,
-} from '../../../members/consul/versionStep';
-import { AppInputs, RepairRisk } from '../../../model';
+} from '../../../common';
+import { completedSet } from '../../../status/createContext';
 import { OperationCase, versionOf } from '../../facts/OperationCase';
 import { Round } from '../Round';
 

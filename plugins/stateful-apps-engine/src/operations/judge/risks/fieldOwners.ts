@@ -1,5 +1,5 @@
-import { describeSource } from '../../../advise/source';
-import { RepairRisk } from '../../../model';
+import { RepairRisk } from '../../../common';
+import { describeSource } from '../../../status/source/describeSource';
 import { OperationCase } from '../../facts/OperationCase';
 import { Round } from '../Round';
 

@@ -1,10 +1,10 @@
-import { IdentitySlot } from '../../../assess/context';
-import { updatesAtOnce } from '../../../assess/rollout/rollout';
 import {
   describeHostPaths,
   hostPathsLeftBy,
 } from '../../../forecast/hostPaths';
 import { findPlacement } from '../../../forecast/placement';
+import { IdentitySlot } from '../../../status/context';
+import { updatesAtOnce } from '../../../status/rollout/rollout';
 import { RiskFinding } from '../riskRules';
 import { isUp, JudgedApp, Round } from '../Round';
 

@@ -1,17 +1,16 @@
-import { orderedStartWarning } from '../../../assess/checks/identity/orderedStart';
-import { replicationEvidence } from '../../../assess/replication/description';
-import { assessPatroni } from '../../../assess/replication/patroni';
-import { whyNoSharedMajority } from '../../../assess/replication/siblings';
-import { updatesAtOnce } from '../../../assess/rollout/rollout';
-import { dataClaims, describeApp } from '../../../assess/volumes/copies';
+import { majorityOf, StatefulSetFacts } from '../../../common';
+import { joinNames } from '../../../forecast/wording';
+import { orderedStartWarning } from '../../../status/checks/identity/orderedStart';
+import { replicationEvidence } from '../../../status/replication/description';
+import { assessPatroni } from '../../../status/replication/patroni';
+import { whyNoSharedMajority } from '../../../status/replication/siblings';
+import { updatesAtOnce } from '../../../status/rollout/rollout';
+import { dataClaims, describeApp } from '../../../status/volumes/copies';
 import {
   apparentQuorum,
   isDataOpaque,
   isOpaque,
-} from '../../../assess/workload';
-import { joinNames } from '../../../forecast/wording';
-import { majorityOf } from '../../../lib/majority';
-import { StatefulSetFacts } from '../../../model';
+} from '../../../status/workload';
 import { OperationCase } from '../../facts/OperationCase';
 import { RiskFinding } from '../riskRules';
 import { readyCounts, Round } from '../Round';

@@ -1,6 +1,6 @@
-import { describeOversizedRequest } from '../../../assess/placement/oversizedRequest';
-import { nodesOfVolumes } from '../../../assess/placement/scheduler';
 import { findPlacement, mayRunReplica } from '../../../forecast/placement';
+import { describeOversizedRequest } from '../../../status/placement/oversizedRequest';
+import { nodesOfVolumes } from '../../../status/placement/scheduler';
 import { RiskFinding } from '../riskRules';
 import { Round, JudgedApp, setAtRevision } from '../Round';
 

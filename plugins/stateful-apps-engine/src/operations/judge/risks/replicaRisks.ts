@@ -1,21 +1,21 @@
 import {
   ANNOTATION_DATA_VOLUMES,
   ANNOTATION_REPLICATION,
-} from '../../../annotations';
-import { IdentitySlot } from '../../../assess/context';
-import { identityAt } from '../../../assess/contextQueries';
-import { majorityLoss } from '../../../assess/members/majorityLoss';
+  namedClaims,
+  nameVolumes,
+} from '../../../common';
+import { joinNames } from '../../../forecast/wording';
+import { IdentitySlot } from '../../../status/context';
+import { identityAt } from '../../../status/contextQueries';
+import { majorityLoss } from '../../../status/members/majorityLoss';
 import {
   losesMemory,
   replicationEvidence,
-} from '../../../assess/replication/description';
-import { assessPatroni } from '../../../assess/replication/patroni';
-import { withPrecautions } from '../../../assess/source/adviseRecreation';
-import { dataClaims } from '../../../assess/volumes/copies';
-import { nameVolumes } from '../../../assess/volumes/dataSurvival';
-import { namedClaims } from '../../../assess/volumes/sharedVolumes';
-import { isDataOpaque, isStated } from '../../../assess/workload';
-import { joinNames } from '../../../forecast/wording';
+} from '../../../status/replication/description';
+import { assessPatroni } from '../../../status/replication/patroni';
+import { withPrecautions } from '../../../status/source/adviseRecreation';
+import { dataClaims } from '../../../status/volumes/copies';
+import { isDataOpaque, isStated } from '../../../status/workload';
 import { OperationCase } from '../../facts/OperationCase';
 import { RiskFinding } from '../riskRules';
 import { isUp, Round } from '../Round';

@@ -1,18 +1,20 @@
-import { IdentitySlot } from '../../../assess/context';
-import {
-  appearsToFollowPrimary,
-  replicationEvidence,
-} from '../../../assess/replication/description';
-import { selects, servicesOf } from '../../../assess/replication/selectors';
 import {
   isClearedWithPod,
   nameVolumes,
-} from '../../../assess/volumes/dataSurvival';
-import { scratchHint } from '../../../assess/volumes/scratchHint';
-import { volumeViews } from '../../../assess/volumes/volumeViews';
-import { isDataOpaque, isUnpaced } from '../../../assess/workload';
+  RepairRisk,
+  RepairRiskCode,
+  VolumeView,
+} from '../../../common';
 import { joinNames } from '../../../forecast/wording';
-import { RepairRisk, RepairRiskCode, VolumeView } from '../../../model';
+import { IdentitySlot } from '../../../status/context';
+import {
+  appearsToFollowPrimary,
+  replicationEvidence,
+} from '../../../status/replication/description';
+import { selects, servicesOf } from '../../../status/replication/selectors';
+import { scratchHint } from '../../../status/volumes/scratchHint';
+import { volumeViews } from '../../../status/volumes/volumeViews';
+import { isDataOpaque, isUnpaced } from '../../../status/workload';
 import { OperationCase } from '../../facts/OperationCase';
 import { isDoubtfulLoss, volumesClearedWith } from '../clearedVolumes';
 import { dataUnavailableRisk, memoryCopiesLostRisk } from '../memberData';

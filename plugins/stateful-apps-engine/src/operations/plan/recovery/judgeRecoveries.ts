@@ -1,11 +1,11 @@
-import { asSentence } from '../../../lib/json';
 import {
   AppInputs,
   AppView,
+  asSentence,
   hasRecovery,
   RecoveryCheck,
   RecoveryResult,
-} from '../../../model';
+} from '../../../common';
 import { judgeWrites, WriteJudgement } from '../../judge/dryRuns/judgeWrites';
 import { DryRuns, whyUnanswered } from '../../steps/writes/PlannedWrite';
 import { RecoveryPlan } from './planRecoveries';

@@ -1,15 +1,16 @@
-import { AssessContext } from '../../../assess/context';
-import { isRemovalTaint } from '../../../assess/placement/nodeDrain';
-import { setNameOf, usableSnapshots } from '../../../assess/volumes/snapshots';
-import { volumeViews } from '../../../assess/volumes/volumeViews';
-import { sizeText } from '../../../assess/volumes/wording';
 import {
   AdviceReason,
   AppInputs,
   RecoveryScenario,
   RepairAction,
   RepairPlan,
-} from '../../../model';
+  setNameOf,
+  sizeText,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { isRemovalTaint } from '../../../status/placement/nodeDrain';
+import { usableSnapshots } from '../../../status/volumes/snapshots';
+import { volumeViews } from '../../../status/volumes/volumeViews';
 import { gatherRepairFacts } from '../../facts/gatherRepairFacts';
 import { createOperationCase } from '../../facts/OperationCase';
 import { RepairFacts } from '../../facts/RepairFacts';
@@ -20,13 +21,13 @@ import {
   nextRevision,
 } from '../../judge/prechecks/startBlockers';
 import { JudgedApp, roundsOf } from '../../judge/Round';
-import { canFormAgainGuard } from '../../operations/quorum/guards/canFormAgain';
-import { restoreSteps } from '../../operations/restore/restoreSteps';
+import { canFormAgainGuard } from '../../planners/quorum/guards/canFormAgain';
+import { restoreSteps } from '../../planners/restore/restoreSteps';
 import {
   findUndersized,
   UndersizedClaim,
-} from '../../operations/shared/claimSizes';
-import { planRestoreVolumes } from '../../operations/snapshots/restoreVolumes';
+} from '../../planners/shared/claimSizes';
+import { planRestoreVolumes } from '../../planners/snapshots/restoreVolumes';
 import { planStrategy } from '../../planRepair';
 
 /** The plan that a recovery would have after a loss that has not happened. */

@@ -1,6 +1,13 @@
-import { GuardResult, RepairPlan, RepairStep } from '../../../model/repair';
-import { RepairAction } from '../../../model/repairAction';
-import { RepairRun } from '../../../model/repairRun';
+import {
+  GuardResult,
+  isForwardOnly,
+  knownLosses,
+  RepairAction,
+  RepairPlan,
+  RepairRun,
+  RepairStep,
+  stepOf,
+} from '../../../common';
 import {
   failedGuard,
   OperationCase,
@@ -8,9 +15,8 @@ import {
   Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
-import { currentStep, isForwardOnly, stepOf } from '../../steps/progress';
+import { currentStep } from '../../steps/progress';
 import { declaredWrites } from '../../steps/STEPS';
-import { knownLosses } from '../quorum/dataLoss';
 import { blockedServices, selectorSteps } from '../quorum/steps/clients';
 import { removeRescueStep } from '../quorum/steps/strategies';
 import { storageGuard, unreadGuard } from '../shared/claimGuards';

@@ -1,14 +1,21 @@
-import { ANNOTATION_UPDATE_STRATEGY, LABEL_HELD } from '../../../annotations';
-import { Assessment } from '../../../assess/assessApp';
-import { evidence } from '../../../assess/checks/check';
-import { acceptLossCommand } from '../../../assess/consul/checks/recreated';
-import { isLossAccepted } from '../../../assess/acceptedLoss';
-import { listNames } from '../../../lib/format';
-import { AppVerdict, hasTrait, RepairRequest, RepairRun } from '../../../model';
-import { AppInputs } from '../../../model/inputs';
+import {
+  ANNOTATION_UPDATE_STRATEGY,
+  AppInputs,
+  AppVerdict,
+  hasTrait,
+  LABEL_HELD,
+  LABEL_RESCUE,
+  listNames,
+  RepairRequest,
+  RepairRun,
+  stepOf,
+} from '../../../common';
+import { isLossAccepted } from '../../../status/acceptedLoss';
+import { Assessment } from '../../../status/assessApp';
+import { evidence } from '../../../status/checks/check';
+import { acceptLossCommand } from '../../../status/consul/checks/recreated';
 import { consulImage } from '../../judge/risks/downgrade';
-import { LABEL_RESCUE } from '../../steps/objects/scratchPods';
-import { isRecovery, isUnrestored, stepOf } from '../../steps/progress';
+import { isRecovery, isUnrestored } from '../../steps/progress';
 import { patchCommand, selectorPatch } from '../../steps/writes/requests';
 import { hasLeftPartition } from '../../steps/writes/setChanges';
 import { awaitsHandBack } from '../shared/storageSteps';

@@ -1,4 +1,4 @@
-import { possibleClients } from '../../../assess/__testUtils__/possibleClients';
+import { possibleClients } from '../../../status/__testUtils__/possibleClients';
 import { planRepair } from '../../planRepair';
 
 describe('clients of a cluster that runs elsewhere', () => {

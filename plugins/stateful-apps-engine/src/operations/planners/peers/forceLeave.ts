@@ -1,4 +1,4 @@
-import { evidence } from '../../../assess/checks/check';
+import { evidence } from '../../../status/checks/check';
 import { leaveCommand } from '../../facts/commands';
 import {
   failedGuard,

@@ -1,7 +1,6 @@
-import { configurationFact } from '../../../assess/consul/evidence';
-import { ServerStatus } from '../../../assess/consul/serverStatus';
-import { execCommand, quote } from '../../../lib/shell';
-import { GuardResult } from '../../../model';
+import { execCommand, GuardResult, quote } from '../../../common';
+import { configurationFact } from '../../../status/consul/evidence';
+import { ServerStatus } from '../../../status/consul/serverStatus';
 import {
   failedGuard,
   OperationCase,

@@ -1,5 +1,5 @@
-import { replacePods } from '../../../assess/__testUtils__/replacePods';
-import { RepairGuard } from '../../../model';
+import { RepairGuard } from '../../../common';
+import { replacePods } from '../../../status/__testUtils__/replacePods';
 import { OperationRequest } from '../../plan/planOperation';
 import { planRepair } from '../../planRepair';
 

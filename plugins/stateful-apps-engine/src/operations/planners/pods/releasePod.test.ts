@@ -1,6 +1,6 @@
 import { loadFixture } from '../../../__fixtures__';
-import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
-import { AppInputs } from '../../../model';
+import { annotatedBy } from '../../../__testUtils__/annotatedBy';
+import { AppInputs } from '../../../common';
 import { planRepair } from '../../planRepair';
 
 const lost = loadFixture('node-lost-terminating');

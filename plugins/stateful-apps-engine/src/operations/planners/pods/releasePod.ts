@@ -1,11 +1,13 @@
-import { isLive, unknownReason } from '../../../assess/contextQueries';
 import {
   dataVolumesOf,
+  GuardResult,
   hasUnlocatedData,
-} from '../../../assess/volumes/dataSurvival';
+  LossStatement,
+  PodFacts,
+  shellCommand,
+} from '../../../common';
 import { keepsData } from '../../../forecast/replicaFacts';
-import { shellCommand } from '../../../lib/shell';
-import { GuardResult, LossStatement, PodFacts } from '../../../model';
+import { isLive, unknownReason } from '../../../status/contextQueries';
 import { askToConfirm, findLostHost } from '../../facts/fencing/lostHosts';
 import {
   failedGuard,

@@ -1,8 +1,7 @@
-import { IdentitySlot } from '../../../assess/context';
-import { isReady } from '../../../assess/identityState';
-import { roleRank } from '../../../assess/replication/roles';
-import { shellCommand } from '../../../lib/shell';
-import { GuardResult } from '../../../model';
+import { GuardResult, shellCommand } from '../../../common';
+import { IdentitySlot } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
+import { roleRank } from '../../../status/replication/roles';
 import {
   failedGuard,
   OperationCase,

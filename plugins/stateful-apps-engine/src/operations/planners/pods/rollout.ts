@@ -1,11 +1,15 @@
-import { evidence } from '../../../assess/checks/check';
-import { isLive, unknownReason } from '../../../assess/contextQueries';
-import { isReady } from '../../../assess/identityState';
-import { assessPatroni } from '../../../assess/replication/patroni';
-import { WAITS } from '../../../assess/waits/WAITS';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { AppInputs, ControllerRevisionFacts, RepairStep } from '../../../model';
+import {
+  AppInputs,
+  ControllerRevisionFacts,
+  listNames,
+  RepairStep,
+  shellCommand,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { isLive, unknownReason } from '../../../status/contextQueries';
+import { isReady } from '../../../status/identityState';
+import { assessPatroni } from '../../../status/replication/patroni';
+import { WAITS } from '../../../status/waits/WAITS';
 import {
   failedGuard,
   OperationCase,

@@ -1,11 +1,10 @@
-import { canCorrectExpect } from '../../../assess/consul/bootstrapExpect';
-import { identityAt } from '../../../assess/contextQueries';
-import { withPrecautions } from '../../../assess/source/adviseRecreation';
-import { sharedDataVolume } from '../../../assess/volumes/sharedVolumes';
+import { RepairStep, shellCommand } from '../../../common';
 import { describeMembership } from '../../../forecast/describeMembers';
 import { claimsDeletedByScaling } from '../../../forecast/questions/scale';
-import { shellCommand } from '../../../lib/shell';
-import { RepairStep } from '../../../model';
+import { canCorrectExpect } from '../../../status/consul/bootstrapExpect';
+import { identityAt } from '../../../status/contextQueries';
+import { withPrecautions } from '../../../status/source/adviseRecreation';
+import { sharedDataVolume } from '../../../status/volumes/sharedVolumes';
 import {
   failedGuard,
   OperationCase,

@@ -1,16 +1,14 @@
-import { totalLossOf } from '../../../assess/consul/history/losses';
-import { isAhead } from '../../../assess/consul/history/raftMarks';
-import { listNames, wholeSeconds } from '../../../lib/format';
-import { LossStatement, RepairRun, RepairStep } from '../../../model';
+import {
+  count,
+  listNames,
+  LossStatement,
+  RepairStep,
+  wholeSeconds,
+} from '../../../common';
+import { totalLossOf } from '../../../status/consul/history/losses';
+import { isAhead } from '../../../status/consul/history/raftMarks';
 import { RepairFacts } from '../../facts/RepairFacts';
-import { isForwardOnly } from '../../steps/progress';
-import { changedNoKey } from '../restore/restoreLoss';
-import { describeGivenUp } from './givenUpHosts';
 import { blockableServices, openServices } from './steps/clients';
-
-/** In the result of a repair whose best survivor lost its data after it was saved. */
-export const SAVED_COPY_IS_NEWEST =
-  "The newest copy is now among this repair's backups, which you can download below its steps.";
 
 /**
  * It is unknown whether a majority had the uncommitted end of the log, but the
@@ -105,56 +103,4 @@ export function estimateDataLoss(
     ...(isStale && { isSurvivorStale: true }),
     ...(open && { openServices: open }),
   };
-}
-
-/**
- * Describes what a repair is known to have lost. The plan's loss becomes real
- * only at the point of no return.
- */
-export function lossOfRun(run: RepairRun): string {
-  const { plan, state, steps } = run;
-  const { loss } = plan;
-  if (!loss) return 'Nothing is lost: no step could lose any data.';
-  const isDecided = plan.steps.some(step => step.isPointOfNoReturn)
-    ? isForwardOnly(run)
-    : steps.some(({ startedAt }) => startedAt);
-  if (!isDecided) {
-    if (run.why?.includes(SAVED_COPY_IS_NEWEST))
-      return `The most up-to-date server lost its data during the repair. ${SAVED_COPY_IS_NEWEST}`;
-    const givenUp = describeGivenUp(run);
-    if (givenUp) return `${givenUp} It changed no surviving server.`;
-    return state === 'running'
-      ? 'Nothing is lost so far: no step that could lose data has started.'
-      : 'The repair lost nothing: it ended before any step that could lose data.';
-  }
-  if (changedNoKey(run)) return 'Nothing was lost: no key was changed.';
-  // A restore discards data by design, and the Raft log does not count it.
-  if (run.request.repair === 'restore') return loss.sentence;
-  const known = knownLosses(run);
-  return [
-    ...(known.length > 0 ? known : ['No entry is known to be lost.']).filter(
-      sentence => !loss.sentence.includes(sentence),
-    ),
-    loss.sentence,
-  ].join(' ');
-}
-
-/** The losses that the plan counted or a step observed, one sentence each. */
-export function knownLosses(run: RepairRun): string[] {
-  const { atLeast = 0 } = run.plan.loss ?? {};
-  return [
-    ...(atLeast > 0 ? [`At least ${count(atLeast)} lost.`] : []),
-    ...seenLost(run),
-  ];
-}
-
-/** A step's last loss note supersedes its earlier ones. */
-function seenLost({ steps }: RepairRun): string[] {
-  return steps.flatMap(({ notes }) =>
-    notes.flatMap(({ isLoss, text }) => (isLoss ? [text] : [])).slice(-1),
-  );
-}
-
-function count(entries: number): string {
-  return entries === 1 ? '1 Raft entry is' : `${entries} Raft entries are`;
 }

@@ -1,5 +1,10 @@
-import { assessApp, assessWithClock } from '../../../assess/assessApp';
-import { AppInputs, PersistentVolumeFacts, RepairRun } from '../../../model';
+import {
+  AppInputs,
+  lossOfRun,
+  PersistentVolumeFacts,
+  RepairRun,
+} from '../../../common';
+import { assessApp, assessWithClock } from '../../../status/assessApp';
 import { nextMove } from '../../nextMove';
 import { planRepair } from '../../planRepair';
 import { passTime } from '../../run/modelChecker/__testUtils__/events';
@@ -10,7 +15,6 @@ import {
 } from '../../run/modelChecker/__testUtils__/observe';
 import { deadHosts } from '../../run/modelChecker/__testUtils__/situations';
 import { withOperation } from '../../status/withOperation';
-import { lossOfRun } from './dataLoss';
 
 /** The hosts of consul-1 and consul-2 are off, with their node-local volumes. */
 function dead(

@@ -1,13 +1,13 @@
-import { StrandedServer } from '../../../assess/consul/strandedServers';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import {
   AppInputs,
   ClaimFacts,
+  listNames,
   PodFacts,
   RepairRisk,
   RepairStep,
-} from '../../../model';
+  shellCommand,
+} from '../../../common';
+import { StrandedServer } from '../../../status/consul/strandedServers';
 import { gatherRepairFacts } from '../../facts/gatherRepairFacts';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { createRisk } from '../../judge/riskRules';

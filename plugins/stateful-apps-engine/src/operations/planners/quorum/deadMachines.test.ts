@@ -1,6 +1,6 @@
-import { nextHistory } from '../../../assess/history/history';
-import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
-import { AppInputs, IdentityIncarnation } from '../../../model';
+import { annotatedBy } from '../../../__testUtils__/annotatedBy';
+import { AppInputs, IdentityIncarnation } from '../../../common';
+import { nextHistory } from '../../../status/history/history';
 import {
   LOST_AT,
   LOST_IDS,

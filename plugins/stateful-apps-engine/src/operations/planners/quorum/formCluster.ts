@@ -1,5 +1,5 @@
-import { unreachableServers } from '../../../assess/consul/checks/quorumConfirmation';
-import { outsideJoins } from '../../../assess/consul/joinTargets';
+import { unreachableServers } from '../../../status/consul/checks/quorumConfirmation';
+import { outsideJoins } from '../../../status/consul/joinTargets';
 import { gatherRepairFacts } from '../../facts/gatherRepairFacts';
 import {
   failedGuard,

@@ -1,24 +1,4 @@
-import { listNames } from '../../../lib/format';
-import { RepairPlan, RepairRun } from '../../../model';
-import { stepOf } from '../../steps/progress';
-
-/** What a plan deletes on dead hosts. */
-function targetsOf({ steps }: RepairPlan) {
-  return steps.flatMap(({ action }) =>
-    action?.type === 'give-up-hosts'
-      ? [
-          ...action.claims.map(it => ({
-            name: `PVC ${it.claim}`,
-            uid: it.claimUid,
-          })),
-          ...action.heldPods.map(it => ({
-            name: `pod ${it.pod}`,
-            uid: it.podUid,
-          })),
-        ]
-      : [],
-  );
-}
+import { RepairPlan, RepairRun, stepOf, targetsOf } from '../../../common';
 
 /**
  * The prechecks assume that the dead hosts are given up. So the run must cover
@@ -40,12 +20,4 @@ export function checkGivenUp(
   return left.length > 0 && stepOf(run, 'give-up-hosts')?.outcome === 'done'
     ? { wait: `The deletion of ${left[0].name} is not visible yet.` }
     : {};
-}
-
-/** What a run that ends early cannot roll back, if it has started to give up dead hosts. */
-export function describeGivenUp(run: RepairRun): string | undefined {
-  const { startedAt, outcome } = stepOf(run, 'give-up-hosts') ?? {};
-  if (!startedAt) return undefined;
-  const names = listNames(targetsOf(run.plan).map(it => it.name));
-  return `The repair ${outcome === 'done' ? 'has' : 'may have'} deleted ${names}, which cannot be undone.`;
 }

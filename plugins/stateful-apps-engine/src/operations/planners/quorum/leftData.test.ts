@@ -1,5 +1,5 @@
-import { assessApp } from '../../../assess/assessApp';
-import { AppInputs, PersistentVolumeFacts } from '../../../model';
+import { AppInputs, PersistentVolumeFacts } from '../../../common';
+import { assessApp } from '../../../status/assessApp';
 import { onClaims, quorumLostInputs, withoutServer } from '../../__testUtils__';
 import { planRepair } from '../../planRepair';
 

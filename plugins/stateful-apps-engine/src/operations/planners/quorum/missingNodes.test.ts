@@ -1,4 +1,4 @@
-import { AppInputs } from '../../../model';
+import { AppInputs } from '../../../common';
 import { quorumLostInputs } from '../../__testUtils__';
 import { planRepair } from '../../planRepair';
 

@@ -1,7 +1,7 @@
-import { AssessContext } from '../../../assess/context';
-import { isLive } from '../../../assess/contextQueries';
-import { placeOf } from '../../../assess/placement/placement';
 import { mayRunReplica } from '../../../forecast/placement';
+import { AssessContext } from '../../../status/context';
+import { isLive } from '../../../status/contextQueries';
+import { placeOf } from '../../../status/placement/placement';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 

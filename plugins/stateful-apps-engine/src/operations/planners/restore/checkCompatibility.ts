@@ -1,5 +1,5 @@
-import { evidence } from '../../../assess/checks/check';
-import { GuardResult, RepairPlan } from '../../../model';
+import { GuardResult, RepairPlan } from '../../../common';
+import { evidence } from '../../../status/checks/check';
 
 type Backup = NonNullable<RepairPlan['backup']>;
 

@@ -1,5 +1,5 @@
-import { evidence } from '../../../assess/checks/check';
-import { ConsulProbe, GuardResult, RepairPlan } from '../../../model';
+import { ConsulProbe, GuardResult, RepairPlan } from '../../../common';
+import { evidence } from '../../../status/checks/check';
 
 type Backup = NonNullable<RepairPlan['backup']>;
 

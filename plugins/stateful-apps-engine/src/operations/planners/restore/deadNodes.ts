@@ -1,13 +1,7 @@
 import { CatalogEntry } from '../../../backups/SnapshotState';
-import { ConsulMemberFacts } from '../../../model';
+import { ConsulMemberFacts, NodesAndMembers } from '../../../common';
 
 type Catalog = ReadonlyMap<string, CatalogEntry>;
-
-/** The catalog's nodes and the gossip members, as one server reports them. @internal */
-export interface NodesAndMembers {
-  nodes: Array<{ name: string; id: string; address: string }>;
-  members: ConsulMemberFacts[];
-}
 
 /**
  * A restored node whose address serves no running agent.

@@ -3,7 +3,7 @@ import {
   GuardResult,
   RepairPlan,
   SnapshotCounts,
-} from '../../../model';
+} from '../../../common';
 import { showPodsCommand } from '../../facts/commands';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';
 import { createRisk } from '../../judge/riskRules';

@@ -1,25 +1,25 @@
-import { formingAdvice } from '../../../assess/consul/bootstrapExpect';
-import {
-  chartAccessFix,
-  emptyClusterFix,
-} from '../../../assess/consul/chartAccess';
-import { readRejection } from '../../../assess/consul/tokenRejection';
-import { AssessContext } from '../../../assess/context';
-import { isLive, unknownReason } from '../../../assess/contextQueries';
-import { describeBackupTime } from '../../../backups/backupTime';
 import { bringsLossBack } from '../../../backups/loss';
-import {
-  createForecastCase,
-  ForecastCase,
-} from '../../../forecast/ForecastCase';
 import {
   AppInputs,
   ConsulProbe,
+  describeBackupTime,
   FailureMode,
   GuardResult,
   RepairPlan,
   RestoreRequest,
-} from '../../../model';
+} from '../../../common';
+import {
+  createForecastCase,
+  ForecastCase,
+} from '../../../forecast/ForecastCase';
+import { formingAdvice } from '../../../status/consul/bootstrapExpect';
+import {
+  chartAccessFix,
+  emptyClusterFix,
+} from '../../../status/consul/chartAccess';
+import { readRejection } from '../../../status/consul/tokenRejection';
+import { AssessContext } from '../../../status/context';
+import { isLive, unknownReason } from '../../../status/contextQueries';
 import { showPodsCommand } from '../../facts/commands';
 import { tasksAfterRestore } from '../../judge/chartTasks';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';

@@ -1,9 +1,13 @@
 import { loadFixture } from '../../../__fixtures__';
-import { AppInputs, RepairRun, RestoreRequest } from '../../../model';
+import {
+  AppInputs,
+  describeRun,
+  RepairRun,
+  RestoreRequest,
+} from '../../../common';
 import { approvedRun, quorumLostInputs, withProbe } from '../../__testUtils__';
 import { nextMove } from '../../nextMove';
 import { whyNoConsent } from '../../plan/consent';
-import { describeRun } from '../../run/describeRun';
 import { planRestore } from './planRestore';
 
 const healthy = loadFixture('consul-healthy');

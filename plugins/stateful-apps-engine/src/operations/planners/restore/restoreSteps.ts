@@ -1,7 +1,14 @@
-import { acceptLossCommand } from '../../../assess/consul/checks/recreated';
-import { AssessContext } from '../../../assess/context';
-import { quote, serverPath, serverRequestCommand } from '../../../lib/shell';
-import { RepairStep, RestoreRequest } from '../../../model';
+import {
+  describeSelection,
+  quote,
+  RepairStep,
+  RestoreRequest,
+  Selection,
+  serverPath,
+  serverRequestCommand,
+} from '../../../common';
+import { acceptLossCommand } from '../../../status/consul/checks/recreated';
+import { AssessContext } from '../../../status/context';
 import { usesAcls } from '../../steps/aclPermissions';
 import {
   consulCli,
@@ -9,19 +16,9 @@ import {
   execWithToken,
 } from '../shared/consulCommands';
 
-type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
-
 /** Whether a restore changes selected keys only. */
 export function isPartial({ keys, prefix }: Selection): boolean {
   return keys !== undefined || prefix !== undefined;
-}
-
-/** What a restore replaces, as the object of a sentence. */
-export function describeSelection({ keys, prefix }: Selection): string {
-  if (prefix?.endsWith('/')) return `the keys under "${prefix}"`;
-  if (prefix !== undefined) return `all keys that start with "${prefix}"`;
-  if (keys === undefined) return 'all data';
-  return keys.length === 1 ? `the key "${keys[0]}"` : `${keys.length} keys`;
 }
 
 const IN_POD = '/tmp/consul.snap';

@@ -1,16 +1,16 @@
-import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
-import { isReady } from '../../../assess/identityState';
-import { reloadCommand } from '../../../create/consul/secrets';
-import { replicasOf } from '../../../create/existing/fitToApp';
-import { imagesOf } from '../../../create/manifests';
-import { listNames } from '../../../lib/format';
 import {
+  ANNOTATION_UPDATE_STRATEGY,
   AppOptions,
   ChangeFacts,
   GuardResult,
+  imagesOf,
+  listNames,
+  reloadCommand,
+  RepairRisk,
   RepairStep,
-} from '../../../model';
-import { RepairRisk } from '../../../model/repairRisk';
+  replicasOf,
+} from '../../../common';
+import { isReady } from '../../../status/identityState';
 import {
   failedGuard,
   OperationCase,

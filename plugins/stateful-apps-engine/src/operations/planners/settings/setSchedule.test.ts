@@ -1,6 +1,6 @@
 import { loadFixture } from '../../../__fixtures__';
 import { annotated, chartApp } from '../../../__testUtils__/chartApp';
-import { AppInputs } from '../../../model';
+import { AppInputs } from '../../../common';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { planRepair } from '../../planRepair';
 

@@ -1,14 +1,17 @@
-import { ANNOTATION_BACKUP_SCHEDULE } from '../../../annotations';
-import { AssessContext } from '../../../assess/context';
-import { appData } from '../../../assess/protection/snapshotEvidence';
+import {
+  annotateCommand,
+  ANNOTATION_BACKUP_SCHEDULE,
+  BackupSchedule,
+  connectCommand,
+  parseBackupSchedule,
+  quote,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { appData } from '../../../status/protection/snapshotEvidence';
 import {
   snapshotClassFor,
   snapshotsView,
-} from '../../../assess/volumes/snapshots';
-import { BackupSchedule, parseBackupSchedule } from '../../../backups/schedule';
-import { annotateCommand } from '../../../kubernetes/annotateCommand';
-import { connectCommand } from '../../../lib/connectCommand';
-import { quote } from '../../../lib/shell';
+} from '../../../status/volumes/snapshots';
 import {
   failedGuard,
   OperationCase,

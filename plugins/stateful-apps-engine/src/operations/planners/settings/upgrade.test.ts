@@ -1,5 +1,4 @@
-import { resolveImage } from '../../../members/consul/versionStep';
-import { RepairPlan, RepairRun } from '../../../model';
+import { RepairPlan, RepairRun, resolveImage } from '../../../common';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { APPS, GeneratedApp, HAZARDS } from '../../judge/__testUtils__/hazards';
 import { nextMove } from '../../nextMove';

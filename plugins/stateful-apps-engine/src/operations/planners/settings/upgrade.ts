@@ -1,21 +1,19 @@
-import { describeSource } from '../../../advise/source';
-import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
-import { evidence } from '../../../assess/checks/check';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import {
+  AdviceSource,
+  ANNOTATION_UPDATE_STRATEGY,
+  GuardResult,
+  listNames,
+  RepairRisk,
+  RepairStep,
   resolveImage,
+  shellCommand,
+  StatefulSetFacts,
   versionInTag,
   whyNewLicense,
   whyNotVersionStep,
-} from '../../../members/consul/versionStep';
-import {
-  AdviceSource,
-  GuardResult,
-  RepairRisk,
-  RepairStep,
-  StatefulSetFacts,
-} from '../../../model';
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { describeSource } from '../../../status/source/describeSource';
 import {
   failedGuard,
   OperationCase,

@@ -1,14 +1,15 @@
-import { isLive, unknownReason } from '../../../assess/contextQueries';
-import { didYouMean } from '../../../input/text';
-import { listFirst, listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import {
   ClaimFacts,
   ClaimTemplateFacts,
+  didYouMean,
   GuardResult,
+  listFirst,
+  listNames,
   parseAsideClaim,
   PersistentVolumeFacts,
-} from '../../../model';
+  shellCommand,
+} from '../../../common';
+import { isLive, unknownReason } from '../../../status/contextQueries';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';
 
 const RESOURCES = {

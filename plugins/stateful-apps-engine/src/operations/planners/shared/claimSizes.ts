@@ -1,12 +1,15 @@
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { isLive } from '../../../assess/contextQueries';
-import { appearsToFollowPrimary } from '../../../assess/replication/description';
-import { volumeViews } from '../../../assess/volumes/volumeViews';
-import { sizeText } from '../../../assess/volumes/wording';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { StatefulSetFacts } from '../../../model/facts';
-import { GuardResult, RepairStep } from '../../../model/repair';
+import {
+  GuardResult,
+  listNames,
+  RepairStep,
+  shellCommand,
+  sizeText,
+  StatefulSetFacts,
+} from '../../../common';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { isLive } from '../../../status/contextQueries';
+import { appearsToFollowPrimary } from '../../../status/replication/description';
+import { volumeViews } from '../../../status/volumes/volumeViews';
 import { OperationCase } from '../../facts/OperationCase';
 import { expansionPatch, patchCommand } from '../../steps/writes/requests';
 import { storageGuard } from './claimGuards';

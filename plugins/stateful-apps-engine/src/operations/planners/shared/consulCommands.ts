@@ -1,5 +1,10 @@
-import { execCommand, quote } from '../../../lib/shell';
-import { RaftPeer, ServerPin, StatefulSetFacts } from '../../../model';
+import {
+  execCommand,
+  quote,
+  RaftPeer,
+  ServerPin,
+  StatefulSetFacts,
+} from '../../../common';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { usesAcls } from '../../steps/aclPermissions';
 

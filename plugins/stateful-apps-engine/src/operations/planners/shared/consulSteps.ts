@@ -1,5 +1,9 @@
-import { execCommand, quote, serverRequestCommand } from '../../../lib/shell';
-import { RepairStep } from '../../../model';
+import {
+  execCommand,
+  quote,
+  RepairStep,
+  serverRequestCommand,
+} from '../../../common';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { usesAcls } from '../../steps/aclPermissions';
 import { consulCli, dataFile } from './consulCommands';

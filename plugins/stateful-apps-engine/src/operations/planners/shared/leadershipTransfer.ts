@@ -1,10 +1,9 @@
+import { execCommand, quote, RepairStep } from '../../../common';
 import {
   canTransferLeadership,
   transferUnsupportedReason,
-} from '../../../assess/consul/leadershipTransfer';
-import { trailingLogs } from '../../../assess/consul/replication';
-import { execCommand, quote } from '../../../lib/shell';
-import { RepairStep } from '../../../model';
+} from '../../../status/consul/leadershipTransfer';
+import { trailingLogs } from '../../../status/consul/replication';
 import { OperationCase, versionOf } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { awaitLeaderStep } from './consulSteps';

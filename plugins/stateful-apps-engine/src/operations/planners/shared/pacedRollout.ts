@@ -1,9 +1,13 @@
-import { IdentitySlot } from '../../../assess/context';
-import { isReady } from '../../../assess/identityState';
-import { roleRank } from '../../../assess/replication/roles';
-import { shellCommand } from '../../../lib/shell';
-import { findOperation, RepairRun, RepairStep } from '../../../model';
-import { StatefulSetFacts } from '../../../model/facts';
+import {
+  findOperation,
+  RepairRun,
+  RepairStep,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../common';
+import { IdentitySlot } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
+import { roleRank } from '../../../status/replication/roles';
 import { OperationCase } from '../../facts/OperationCase';
 import { SharedCheck } from '../../judge/judgePlan';
 import { isUp } from '../../judge/Round';

@@ -1,8 +1,15 @@
-import { expectedVoters } from '../../../assess/consul/outsideServers';
-import { assessPatroni, patronictl } from '../../../assess/replication/patroni';
-import { listNames } from '../../../lib/format';
-import { execCommand, quote, shellCommand } from '../../../lib/shell';
-import { ClaimFacts, PodFacts, RepairAction, RepairStep } from '../../../model';
+import {
+  ClaimFacts,
+  execCommand,
+  listNames,
+  PodFacts,
+  quote,
+  RepairAction,
+  RepairStep,
+  shellCommand,
+} from '../../../common';
+import { expectedVoters } from '../../../status/consul/outsideServers';
+import { assessPatroni, patronictl } from '../../../status/replication/patroni';
 import { OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { snapshotFile } from './consulCommands';

@@ -1,18 +1,16 @@
-import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
-import { listNames } from '../../../lib/format';
-import {
-  execCommand,
-  quote,
-  recreateCommand,
-  shellCommand,
-} from '../../../lib/shell';
 import {
   AddedStorage,
+  ANNOTATION_UPDATE_STRATEGY,
+  execCommand,
+  listNames,
   PodFacts,
+  quote,
+  recreateCommand,
   RepairStep,
+  shellCommand,
   StatefulSetFacts,
   UpdateStrategy,
-} from '../../../model';
+} from '../../../common';
 import { OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { claimTemplateOf, preparedClaim } from '../../steps/objects/manifests';

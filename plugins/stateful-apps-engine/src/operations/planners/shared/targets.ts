@@ -1,4 +1,4 @@
-import { GuardResult, PodFacts } from '../../../model';
+import { GuardResult, PodFacts } from '../../../common';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { listServersCommand } from '../../judge/prechecks/commonGuards';

@@ -4,20 +4,17 @@ import type {
   SecurityContext,
   VolumeMount,
 } from 'kubernetes-types/core/v1';
-import { AssessContext } from '../../../assess/context';
 import {
   COPY_KEYS,
   COPY_POD,
   COPY_SECONDS,
   copyPodName,
-  StatefulSetFacts,
-} from '../../../model';
-import {
   SCRATCH_DIR,
-  temporaryPod,
-  TemporaryPod,
+  StatefulSetFacts,
   temporarySpec,
-} from '../../steps/objects/temporaryPod';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { temporaryPod, TemporaryPod } from '../../steps/objects/temporaryPod';
 import { nextClaimOf, RestoreTarget } from './restoreSources';
 import { stagingClaim } from './staging';
 

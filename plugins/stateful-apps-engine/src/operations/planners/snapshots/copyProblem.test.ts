@@ -1,8 +1,8 @@
 import { loadFixture } from '../../../__fixtures__';
-import { EventFacts } from '../../../model';
+import { EventFacts } from '../../../common';
+import { assessApp } from '../../../status/assessApp';
 import { withCopy } from '../../__testUtils__/withCopy';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { assessApp } from '../../../assess/assessApp';
 
 type Report = [secondsAgo: number, reason: string, message?: string];
 

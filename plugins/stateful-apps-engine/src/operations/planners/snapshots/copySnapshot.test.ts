@@ -1,8 +1,8 @@
 import { loadFixture } from '../../../__fixtures__';
-import { assessApp } from '../../../assess/assessApp';
+import { offerVolumeOperations } from '../../../common';
+import { assessApp } from '../../../status/assessApp';
 import { withCopy } from '../../__testUtils__/withCopy';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { offerVolumeOperations } from '../../plan/offerVolumeOperations';
 import { planRepair } from '../../planRepair';
 
 const web = () => withSnapshots(loadFixture('web-two-identities'));

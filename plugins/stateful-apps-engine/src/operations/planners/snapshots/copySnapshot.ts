@@ -1,16 +1,22 @@
-import { AssessContext } from '../../../assess/context';
-import { identityAt } from '../../../assess/contextQueries';
+import {
+  copyPodName,
+  createCommand,
+  GuardResult,
+  listFirst,
+  listNames,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { identityAt } from '../../../status/contextQueries';
 import {
   enterCopyCommand,
   snapshotCopyView,
-} from '../../../assess/volumes/snapshotCopy';
+} from '../../../status/volumes/snapshotCopy';
 import {
   describeForeignOrigin,
   replicaOfClaim,
-} from '../../../assess/volumes/snapshots';
-import { listFirst, listNames } from '../../../lib/format';
-import { createCommand, shellCommand } from '../../../lib/shell';
-import { copyPodName, GuardResult, StatefulSetFacts } from '../../../model';
+} from '../../../status/volumes/snapshots';
 import {
   OperationCase,
   OperationResult,

@@ -6,12 +6,14 @@ import {
   PEERS,
   refusalOf,
 } from '../../../__testUtils__/chartApp';
-import { assessApp } from '../../../assess/assessApp';
-import { projectObject } from '../../../kubernetes/projectObject';
-import { underSource } from '../../../lib/__testUtils__/underSource';
-import { REPAIR_RISKS } from '../../../model';
+import { underSource } from '../../../__testUtils__/underSource';
+import {
+  offerVolumeOperations,
+  projectObject,
+  REPAIR_RISKS,
+} from '../../../common';
+import { assessApp } from '../../../status/assessApp';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { offerVolumeOperations } from '../../plan/offerVolumeOperations';
 import { planRepair } from '../../planRepair';
 
 const REQUEST = { repair: 'restore-volumes', snapshot: 'first' };

@@ -1,16 +1,15 @@
-import { findLosses } from '../../../advise/checks/findLosses';
-import { isDismissed } from '../../../advise/checks/volumeLost';
-import { AssessContext } from '../../../assess/context';
-import { createContext } from '../../../assess/createContext';
-import { majorityLoss } from '../../../assess/members/majorityLoss';
 import { keepTiers, RetentionTiers } from '../../../backups/retention';
-import { groupBy } from '../../../lib/groupBy';
 import {
   AppInputs,
   ClaimFacts,
   ClaimTemplateFacts,
+  groupBy,
   VolumeSnapshotFacts,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { createContext } from '../../../status/createContext';
+import { majorityLoss } from '../../../status/members/majorityLoss';
+import { findLosses, isDismissed } from '../../../status/volumes/findLosses';
 import { ScheduledSet, scheduledSets } from './scheduledSets';
 
 /** A Pending PVC whose source is one of these VolumeSnapshots. Without its source, it is never bound. */

@@ -1,5 +1,5 @@
 import { chartApp, refusalOf } from '../../../__testUtils__/chartApp';
-import { assessApp, assessWithClock } from '../../../assess/assessApp';
+import { assessApp, assessWithClock } from '../../../status/assessApp';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { nextMove } from '../../nextMove';

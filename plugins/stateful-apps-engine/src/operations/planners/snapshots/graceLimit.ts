@@ -1,15 +1,15 @@
-import { AssessContext } from '../../../assess/context';
-import {
-  describeStopping,
-  hookedContainers,
-} from '../../../assess/rollout/describeStopping';
-import { listFirst } from '../../../lib/format';
 import {
   exceedsGraceLimit,
+  listFirst,
   PodFacts,
   podsOfSwap,
   VolumeSwap,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import {
+  describeStopping,
+  hookedContainers,
+} from '../../../status/rollout/describeStopping';
 
 /**
  * A preStop hook may wait for another replica to take over, which none can while

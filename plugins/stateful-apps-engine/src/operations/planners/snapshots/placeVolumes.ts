@@ -1,10 +1,9 @@
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { takesPods, tolerates } from '../../../assess/placement/placement';
-import { tolerationsOf } from '../../../assess/placement/scheduler';
-import { pinnedNodes } from '../../../assess/volumes/nodeAffinity';
+import { matchesNode, NodeFacts } from '../../../common';
 import { findPlacement } from '../../../forecast/placement';
-import { matchesNode } from '../../../kubernetes/nodeTerms';
-import { NodeFacts } from '../../../model';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { takesPods, tolerates } from '../../../status/placement/placement';
+import { tolerationsOf } from '../../../status/placement/scheduler';
+import { pinnedNodes } from '../../../status/volumes/nodeAffinity';
 import { replicaClaims } from './replicaClaims';
 import { RestoreTarget } from './restoreSources';
 

@@ -1,12 +1,12 @@
-import { NO_SNAPSHOT_CRDS } from '../../../assess/protection/snapshotEvidence';
-import { dataClaims } from '../../../assess/volumes/copies';
-import { snapshotClassFor } from '../../../assess/volumes/snapshots';
 import {
   AppInputs,
   ClaimFacts,
   RepairAction,
   SNAPSHOT_KEYS,
-} from '../../../model';
+} from '../../../common';
+import { NO_SNAPSHOT_CRDS } from '../../../status/protection/snapshotEvidence';
+import { dataClaims } from '../../../status/volumes/copies';
+import { snapshotClassFor } from '../../../status/volumes/snapshots';
 import { createOperationCase, OperationCase } from '../../facts/OperationCase';
 import { unreadGuard } from '../shared/claimGuards';
 import { knowsSnapshots } from './expiredSnapshots';

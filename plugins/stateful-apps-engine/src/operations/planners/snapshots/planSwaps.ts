@@ -1,5 +1,5 @@
-import { AssessContext } from '../../../assess/context';
-import { VolumeSwap } from '../../../model';
+import { VolumeSwap } from '../../../common';
+import { AssessContext } from '../../../status/context';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { placeVolumes } from './placeVolumes';
 import { RestoreScope } from './restoreScope';

@@ -1,16 +1,14 @@
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { identityAt } from '../../../assess/contextQueries';
-import { leftoverClaims } from '../../../assess/volumes/claimViews';
-import {
-  snapshotOrdinals,
-  writableNamedClaims,
-} from '../../../assess/volumes/snapshots';
 import {
   ClaimFacts,
   ClaimTemplateFacts,
   GuardResult,
+  snapshotOrdinals,
   VolumeSnapshotFacts,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { identityAt } from '../../../status/contextQueries';
+import { leftoverClaims } from '../../../status/volumes/claimViews';
+import { writableNamedClaims } from '../../../status/volumes/snapshots';
 import { OperationCase } from '../../facts/OperationCase';
 import { mountedGuard, storageGuard } from '../shared/claimGuards';
 

@@ -1,19 +1,24 @@
-import { LABEL_MANAGED_BY, MANAGED_BY } from '../../../annotations';
-import { orderedStartWarning } from '../../../assess/checks/identity/orderedStart';
-import { AssessContext } from '../../../assess/context';
+import {
+  LABEL_MANAGED_BY,
+  listNames,
+  MANAGED_BY,
+  RepairRisk,
+  RepairRiskCode,
+  VolumeSwap,
+} from '../../../common';
+import { orderedStartWarning } from '../../../status/checks/identity/orderedStart';
+import { AssessContext } from '../../../status/context';
 import {
   appearsToFollowPrimary,
   replicationEvidence,
-} from '../../../assess/replication/description';
-import { roleOf } from '../../../assess/replication/roles';
-import { sharingSiblings } from '../../../assess/replication/siblings';
-import { appearsToReplicate } from '../../../assess/volumes/copies';
+} from '../../../status/replication/description';
+import { roleOf } from '../../../status/replication/roles';
+import { sharingSiblings } from '../../../status/replication/siblings';
+import { appearsToReplicate } from '../../../status/volumes/copies';
 import {
   isOfEarlierApp,
   replicaOfClaim,
-} from '../../../assess/volumes/snapshots';
-import { listNames } from '../../../lib/format';
-import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../../model';
+} from '../../../status/volumes/snapshots';
 import { createRisk } from '../../judge/riskRules';
 import { ReplicaClaim } from './replicaClaims';
 import { RestoreScope } from './restoreScope';

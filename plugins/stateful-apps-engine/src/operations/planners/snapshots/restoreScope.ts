@@ -1,16 +1,19 @@
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { identityAt } from '../../../assess/contextQueries';
-import { namedClaims } from '../../../assess/volumes/sharedVolumes';
+import {
+  createCommand,
+  GuardResult,
+  listFirst,
+  listNames,
+  namedClaims,
+  setNameOf,
+} from '../../../common';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { identityAt } from '../../../status/contextQueries';
 import {
   replicaOfClaim,
-  setNameOf,
   snapshotClassFor,
   usableSnapshots,
-} from '../../../assess/volumes/snapshots';
-import { appearsToVote } from '../../../assess/workload';
-import { listFirst, listNames } from '../../../lib/format';
-import { createCommand } from '../../../lib/shell';
-import { GuardResult } from '../../../model';
+} from '../../../status/volumes/snapshots';
+import { appearsToVote } from '../../../status/workload';
 import { OperationCase } from '../../facts/OperationCase';
 import { mountedGuard, storageGuard } from '../shared/claimGuards';
 import {

@@ -1,18 +1,18 @@
-import { AssessContext } from '../../../assess/context';
-import { isForeign } from '../../../assess/volumes/snapshots';
-import { findPlacement } from '../../../forecast/placement';
-import { didYouMean } from '../../../input/text';
-import { originalLabels } from '../../../kubernetes/metadataKeys';
-import { shellCommand } from '../../../lib/shell';
 import {
   ClaimFacts,
   ClaimTemplateFacts,
+  didYouMean,
   GuardResult,
   ObjectMetadata,
+  originalLabels,
   parseAsideClaim,
+  shellCommand,
   StorageClassFacts,
   VolumeSnapshotFacts,
-} from '../../../model';
+} from '../../../common';
+import { findPlacement } from '../../../forecast/placement';
+import { AssessContext } from '../../../status/context';
+import { isForeign } from '../../../status/volumes/snapshots';
 import { OperationCase } from '../../facts/OperationCase';
 import { storageGuard, whyVolumeDoesNotFit } from '../shared/claimGuards';
 import { ReplicaClaim } from './replicaClaims';

@@ -1,18 +1,18 @@
-import { AssessContext } from '../../../assess/context';
-import { replicationEvidence } from '../../../assess/replication/description';
-import { isUnavailable } from '../../../assess/volumes/lostData';
 import {
-  describeForeignOrigin,
-  whyNeverRestored,
-} from '../../../assess/volumes/snapshots';
-import { mayBeMisbound } from '../../../assess/volumes/survival';
-import { listFirst } from '../../../lib/format';
-import {
+  listFirst,
   LossStatement,
   parseAsideClaim,
   podsOfSwap,
   VolumeSwap,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { replicationEvidence } from '../../../status/replication/description';
+import { isUnavailable } from '../../../status/volumes/lostData';
+import {
+  describeForeignOrigin,
+  whyNeverRestored,
+} from '../../../status/volumes/snapshots';
+import { mayBeMisbound } from '../../../status/volumes/survival';
 import {
   OperationCase,
   OperationResult,

@@ -1,6 +1,9 @@
-import { appUidOf } from '../../../lib/appUid';
-import { groupBy } from '../../../lib/groupBy';
-import { AppInputs, VolumeSnapshotFacts } from '../../../model';
+import {
+  AppInputs,
+  appUidOf,
+  groupBy,
+  VolumeSnapshotFacts,
+} from '../../../common';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

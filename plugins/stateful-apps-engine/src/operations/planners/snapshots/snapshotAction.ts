@@ -1,12 +1,12 @@
-import { AssessContext } from '../../../assess/context';
-import { snapshotClassFor } from '../../../assess/volumes/snapshots';
-import { appUidOf } from '../../../lib/appUid';
 import {
+  appUidOf,
   ClaimFacts,
   PodPin,
   RepairAction,
   SNAPSHOT_KEYS,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { snapshotClassFor } from '../../../status/volumes/snapshots';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { ReplicaClaim } from './replicaClaims';
 

@@ -3,10 +3,9 @@ import {
   makeUnready,
   refusalOf,
 } from '../../../__testUtils__/chartApp';
-import { assessApp } from '../../../assess/assessApp';
-import { summarizeApp } from '../../../assess/views/summarizeApp';
+import { offerVolumeOperations, summarizeApp } from '../../../common';
+import { assessApp } from '../../../status/assessApp';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { offerVolumeOperations } from '../../plan/offerVolumeOperations';
 import { planRepair } from '../../planRepair';
 
 let app;

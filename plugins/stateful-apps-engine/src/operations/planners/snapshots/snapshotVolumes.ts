@@ -1,25 +1,27 @@
-import { snapshotOfLostData } from '../../../assess/volumes/lostData';
+import {
+  ClaimFacts,
+  createCommand,
+  GuardResult,
+  listFirst,
+  parseAsideClaim,
+  setNameOf,
+  shellCommand,
+  VolumeSnapshotFacts,
+} from '../../../common';
+import { snapshotOfLostData } from '../../../status/volumes/lostData';
 import {
   describeForeignOrigin,
   isForeign,
-  setNameOf,
   snapshotClassFor,
   whyNeverRestored,
-} from '../../../assess/volumes/snapshots';
-import { listFirst } from '../../../lib/format';
-import { createCommand, shellCommand } from '../../../lib/shell';
-import {
-  ClaimFacts,
-  GuardResult,
-  parseAsideClaim,
-  VolumeSnapshotFacts,
-} from '../../../model';
+} from '../../../status/volumes/snapshots';
 import {
   OperationCase,
   OperationResult,
   Planner,
 } from '../../facts/OperationCase';
 import { mountedGuard, storageGuard, unreadGuard } from '../shared/claimGuards';
+import { claimFilledFrom } from './expiredSnapshots';
 import {
   knownSnapshots,
   ReplicaClaim,
@@ -28,7 +30,6 @@ import {
   terminatingGuard,
   whyShared,
 } from './replicaClaims';
-import { claimFilledFrom } from './expiredSnapshots';
 import { noSuchSnapshot } from './restoreSources';
 import { snapshotAction } from './snapshotAction';
 

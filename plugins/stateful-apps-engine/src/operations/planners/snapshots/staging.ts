@@ -1,20 +1,18 @@
 import type { PersistentVolumeClaim } from 'kubernetes-types/core/v1';
-import { AssessContext } from '../../../assess/context';
-import { pickFields } from '../../../kubernetes/project/podSettings';
-import { asList, asRecord } from '../../../lib/json';
 import {
+  asList,
+  asRecord,
+  harmlessProbes,
+  pickFields,
   SNAPSHOT_KEYS,
   STAGING_COMMAND,
   StatefulSetFacts,
-  VolumeSwap,
-} from '../../../model';
-import { ownMetadata } from '../../steps/objects/ownMetadata';
-import {
-  harmlessProbes,
-  temporaryPod,
-  TemporaryPod,
   temporarySpec,
-} from '../../steps/objects/temporaryPod';
+  VolumeSwap,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { ownMetadata } from '../../steps/objects/ownMetadata';
+import { temporaryPod, TemporaryPod } from '../../steps/objects/temporaryPod';
 import { VolumePlace } from './placeVolumes';
 import {
   claimMetadataOf,

@@ -1,8 +1,12 @@
-import { AssessContext, IdentitySlot } from '../../../assess/context';
-import { isReady } from '../../../assess/identityState';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { GuardResult, podsOfSwap, VolumeSwap } from '../../../model';
+import {
+  GuardResult,
+  listNames,
+  podsOfSwap,
+  shellCommand,
+  VolumeSwap,
+} from '../../../common';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
 import { OperationCase } from '../../facts/OperationCase';
 import { hostOffGuard } from '../pods/releasePod';
 import { mountedGuard, storageGuard } from '../shared/claimGuards';

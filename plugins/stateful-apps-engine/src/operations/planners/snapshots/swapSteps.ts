@@ -1,15 +1,17 @@
-import { AssessContext } from '../../../assess/context';
-import { listFirst } from '../../../lib/format';
-import { createCommand, quote, shellCommand } from '../../../lib/shell';
 import {
   BINDING_ONLY,
+  createCommand,
   handOverOrder,
+  listFirst,
   needsFinalizer,
   podsOfSwap,
+  quote,
   RepairStep,
+  shellCommand,
   SNAPSHOT_KEYS,
   VolumeSwap,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
 import {
   keptClaim,
   NewClaim,

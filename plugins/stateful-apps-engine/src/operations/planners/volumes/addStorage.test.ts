@@ -1,13 +1,15 @@
 import { FixtureName, loadFixture } from '../../../__fixtures__';
-import { AppObjects } from '../../../advise/__testUtils__/AppObjects';
 import {
   ANNOTATION_UPDATE_STRATEGY,
+  AppInputs,
+  ClaimFacts,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-} from '../../../annotations';
+  NOT_PRUNED,
+  RepairPlan,
+} from '../../../common';
 import { withTemplate } from '../../../forecast/__testUtils__/withTemplate';
-import { NOT_PRUNED } from '../../../kubernetes/argoCd';
-import { AppInputs, ClaimFacts, RepairPlan } from '../../../model';
+import { AppObjects } from '../../../recommendations/__testUtils__/AppObjects';
 import { planRepair } from '../../planRepair';
 
 const ADD = { repair: 'add-storage', size: '1Gi' } as const;

@@ -1,22 +1,21 @@
 import {
+  AddedStorage,
   ANNOTATION_PREPARED_FOR,
   ANNOTATION_UPDATE_STRATEGY,
-} from '../../../annotations';
-import { drainOf } from '../../../assess/placement/nodeDrain';
-import { adviseRecreation } from '../../../assess/source/adviseRecreation';
-import { findSource } from '../../../assess/source/findSource';
-import { coveringMount } from '../../../assess/volumes/dataLocation';
-import { checkQuantity } from '../../../create/input/checkPodSettings';
-import { defaultStorageClass } from '../../../create/preflight/storage';
-import { didYouMean, normalizeQuantity } from '../../../input/text';
-import { parseQuantity } from '../../../kubernetes/parseQuantity';
-import { listNames } from '../../../lib/format';
-import {
-  AddedStorage,
+  checkQuantity,
+  defaultStorageClass,
+  didYouMean,
   GuardResult,
+  listNames,
+  normalizeQuantity,
+  parseQuantity,
   PodFacts,
   StorageClassFacts,
-} from '../../../model';
+} from '../../../common';
+import { drainOf } from '../../../status/placement/nodeDrain';
+import { adviseRecreation } from '../../../status/source/adviseRecreation';
+import { findSource } from '../../../status/source/findSource';
+import { coveringMount } from '../../../status/volumes/dataLocation';
 import {
   failedGuard,
   OperationCase,

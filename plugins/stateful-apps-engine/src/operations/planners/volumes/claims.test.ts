@@ -4,7 +4,7 @@ import {
   RepairPlan,
   RepairRequest,
   RepairRun,
-} from '../../../model';
+} from '../../../common';
 import { approvedRun } from '../../__testUtils__';
 import { nextMove } from '../../nextMove';
 import { planRepair } from '../../planRepair';

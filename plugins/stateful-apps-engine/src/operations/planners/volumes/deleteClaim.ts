@@ -1,9 +1,12 @@
-import { AssessContext } from '../../../assess/context';
-import { replicaOfClaim } from '../../../assess/volumes/snapshots';
-import { outlivesClaim } from '../../../assess/volumes/survival';
-import { originalLabels } from '../../../kubernetes/metadataKeys';
-import { listFirst } from '../../../lib/format';
-import { ClaimFacts, parseAsideClaim } from '../../../model';
+import {
+  ClaimFacts,
+  listFirst,
+  originalLabels,
+  parseAsideClaim,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
+import { replicaOfClaim } from '../../../status/volumes/snapshots';
+import { outlivesClaim } from '../../../status/volumes/survival';
 import {
   OperationCase,
   OperationResult,

@@ -1,16 +1,19 @@
 import {
+  AddedStorage,
   ANNOTATION_ENTITY,
   ANNOTATION_OWNER,
+  AppInputs,
+  gossipSecret,
+  isProtected,
   LABEL_GOSSIP_KEY,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
+  LABEL_NAME,
   MANAGED_BY,
-} from '../../../annotations';
-import { locateData } from '../../../assess/volumes/dataLocation';
-import { gossipSecret } from '../../../create/consul/secrets';
-import { LABEL_NAME } from '../../../create/manifests';
-import { isProtected, NOT_PRUNED } from '../../../kubernetes/argoCd';
-import { AddedStorage, AppInputs, StatefulSetFacts } from '../../../model';
+  NOT_PRUNED,
+  StatefulSetFacts,
+} from '../../../common';
+import { locateData } from '../../../status/volumes/dataLocation';
 import { OperationCase } from '../../facts/OperationCase';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 

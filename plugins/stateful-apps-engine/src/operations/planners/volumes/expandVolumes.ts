@@ -1,24 +1,25 @@
-import { adviseAlignment } from '../../../advise/checks/volumeSizeDrift';
-import { describeSource } from '../../../advise/source';
-import { isLive } from '../../../assess/contextQueries';
-import { sourceOfClaim } from '../../../assess/source/findSource';
+import {
+  checkQuantity,
+  ClaimFacts,
+  didYouMean,
+  GuardResult,
+  isEbsVolume,
+  listFirst,
+  listNames,
+  normalizeQuantity,
+  parseQuantity,
+  RepairRisk,
+  RepairStep,
+  shellCommand,
+  sizeText,
+} from '../../../common';
+import { isLive } from '../../../status/contextQueries';
+import { describeSource } from '../../../status/source/describeSource';
+import { sourceOfClaim } from '../../../status/source/findSource';
 import {
   conditionOf,
   isResizeDeferred,
-} from '../../../assess/volumes/explainResize';
-import { sizeText } from '../../../assess/volumes/wording';
-import { checkQuantity } from '../../../create/input/checkPodSettings';
-import { didYouMean, normalizeQuantity } from '../../../input/text';
-import { parseQuantity } from '../../../kubernetes/parseQuantity';
-import { isEbsVolume } from '../../../kubernetes/storageDrivers';
-import { listFirst, listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import {
-  ClaimFacts,
-  GuardResult,
-  RepairRisk,
-  RepairStep,
-} from '../../../model';
+} from '../../../status/volumes/explainResize';
 import {
   OperationCase,
   OperationResult,
@@ -32,6 +33,7 @@ import {
   unreadGuard,
 } from '../shared/claimGuards';
 import { FIXED_SOURCES } from '../shared/claimSizes';
+import { adviseAlignment } from './adviseAlignment';
 
 /** The names of the replicas' PVCs, by the template or pod volume that they come from. */
 function claimsByVolume({ context }: OperationCase): Map<string, string[]> {

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../../__fixtures__';
-import { assessApp } from '../../../assess/assessApp';
+import { assessApp } from '../../../status/assessApp';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { planRepair } from '../../planRepair';
 import { suggestForStatus } from '../../status/suggestions';

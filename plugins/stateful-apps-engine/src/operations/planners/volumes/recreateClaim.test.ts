@@ -1,6 +1,6 @@
 import { FixtureName, loadFixture } from '../../../__fixtures__';
-import { nextHistory } from '../../../assess/history/history';
-import { AppInputs, PersistentVolumeFacts } from '../../../model';
+import { AppInputs, PersistentVolumeFacts } from '../../../common';
+import { nextHistory } from '../../../status/history/history';
 import { planRepair } from '../../planRepair';
 
 const RECREATE = { repair: 'recreate-claim', ordinal: 1 } as const;

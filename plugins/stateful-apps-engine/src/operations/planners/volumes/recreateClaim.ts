@@ -2,8 +2,8 @@ import {
   identityAt,
   isLive,
   unknownReason,
-} from '../../../assess/contextQueries';
-import { mayBeMisbound } from '../../../assess/volumes/survival';
+} from '../../../status/contextQueries';
+import { mayBeMisbound } from '../../../status/volumes/survival';
 import {
   failedGuard,
   OperationCase,

@@ -1,4 +1,4 @@
-import { identityAt } from '../../../assess/contextQueries';
+import { identityAt } from '../../../status/contextQueries';
 import {
   failedGuard,
   OperationCase,

@@ -1,13 +1,13 @@
-import { hasNodeAffinity } from '../../../kubernetes/nodeTerms';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import {
   ClaimFacts,
   GuardResult,
+  hasNodeAffinity,
+  listNames,
   PersistentVolumeFacts,
   PodFacts,
   RepairStep,
-} from '../../../model';
+  shellCommand,
+} from '../../../common';
 import {
   OperationCase,
   OperationResult,

@@ -1,10 +1,13 @@
-import { evidence } from '../../../assess/checks/check';
-import { isLive, unknownReason } from '../../../assess/contextQueries';
-import { remainingCopies } from '../../../assess/volumes/deletionCost';
-import { rebindCommand } from '../../../assess/volumes/explainClaim';
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { GuardResult, PodFacts } from '../../../model';
+import {
+  GuardResult,
+  listNames,
+  PodFacts,
+  shellCommand,
+} from '../../../common';
+import { evidence } from '../../../status/checks/check';
+import { isLive, unknownReason } from '../../../status/contextQueries';
+import { remainingCopies } from '../../../status/volumes/deletionCost';
+import { rebindCommand } from '../../../status/volumes/explainClaim';
 import { releaseVolumeCommand } from '../../facts/commands';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';
 

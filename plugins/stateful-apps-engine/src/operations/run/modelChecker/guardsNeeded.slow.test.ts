@@ -1,13 +1,13 @@
-import { RepairAction, RepairPlan } from '../../../model';
+import { RepairAction, RepairPlan } from '../../../common';
 import { Guard } from '../../judge/prechecks/Guard';
 import { nobodyElseActsGuard } from '../../judge/prechecks/nobodyElseActs';
-import { bestSurvivorGuard } from '../../operations/quorum/guards/bestSurvivor';
-import { canFormAgainGuard } from '../../operations/quorum/guards/canFormAgain';
+import { bestSurvivorGuard } from '../../planners/quorum/guards/bestSurvivor';
+import { canFormAgainGuard } from '../../planners/quorum/guards/canFormAgain';
 import {
   lostServersFencedGuard,
   quorumLostGuard,
-} from '../../operations/quorum/guards/checkGuards';
-import { noWayBackGuard } from '../../operations/quorum/guards/noWayBack';
+} from '../../planners/quorum/guards/checkGuards';
+import { noWayBackGuard } from '../../planners/quorum/guards/noWayBack';
 import { planRepair } from '../../planRepair';
 import { explore } from './__testUtils__/explore';
 import { observe } from './__testUtils__/observe';

@@ -1,4 +1,4 @@
-import { createContext } from '../../../assess/createContext';
+import { createContext } from '../../../status/createContext';
 import { quorumLostInputs } from '../../__testUtils__/quorumLostInputs';
 import { fenceOfNode } from '../../facts/fencing/node';
 import { Assumptions, findEarlyFence, NodeView } from './__testUtils__/kubelet';

@@ -1,6 +1,5 @@
-import { assessWithClock } from '../../../assess/assessApp';
-import { offerRepairs } from '../../plan/offerRepairs';
-import { offerVolumeOperations } from '../../plan/offerVolumeOperations';
+import { offerRepairs, offerVolumeOperations } from '../../../common';
+import { assessWithClock } from '../../../status/assessApp';
 import { planRepair } from '../../planRepair';
 import { withWaysForward } from '../suggestions';
 import { withOperation } from '../withOperation';

@@ -1,9 +1,13 @@
-import { AssessContext } from '../../../assess/context';
-import { FailureMode, RepairAction } from '../../../model';
+import {
+  ConsulRight,
+  FailureMode,
+  RawSet,
+  RawTemplate,
+  RepairAction,
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
 import { Effect } from '../effects';
 import { PlannedWrite, UntriedWrite } from '../writes/PlannedWrite';
-import { RawSet, RawTemplate } from '../writes/setChanges';
-import { ConsulRight } from './permissions';
 
 export type StepType = RepairAction['type'];
 

@@ -1,4 +1,4 @@
-import { ANNOTATION_FIELD_MANAGERS } from '../../../annotations';
+import { ANNOTATION_FIELD_MANAGERS } from '../../../common';
 import { ordinalsOf } from '../effects';
 import { selectorPatch } from '../writes/requests';
 import { EXEC } from './permissions';

@@ -1,15 +1,3 @@
-/** The Consul ACL permissions that a repair can require. @public */
-export const CONSUL_RIGHTS = [
-  'operator:write',
-  'key:read',
-  'key:write',
-  'node:read',
-  'node:write',
-] as const;
-
-/** @public */
-export type ConsulRight = (typeof CONSUL_RIGHTS)[number];
-
 /**
  * Exec over WebSocket is a `get`, and newer API servers also require `create`.
  */

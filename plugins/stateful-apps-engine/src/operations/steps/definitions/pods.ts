@@ -1,4 +1,4 @@
-import { roleRank } from '../../../assess/replication/roles';
+import { roleRank } from '../../../status/replication/roles';
 import { ordinalsOf } from '../effects';
 import { podOfAction } from '../objects/scratchPods';
 import { creationOf, DRY_RUN_ID, incidental } from '../writes/PlannedWrite';

@@ -1,5 +1,5 @@
-import { ANNOTATION_BACKUP_SCHEDULE } from '../../../annotations';
-import { AssessContext } from '../../../assess/context';
+import { ANNOTATION_BACKUP_SCHEDULE, replicaPod } from '../../../common';
+import { AssessContext } from '../../../status/context';
 import { Effect, NEW_REVISION } from '../effects';
 import { recreatedManifest } from '../objects/manifests';
 import { recordManagers } from '../writes/fieldManagers';
@@ -24,7 +24,7 @@ import {
   specPatch,
   strategyPatch,
 } from '../writes/requests';
-import { hasLeftPartition, replicaPod } from '../writes/setChanges';
+import { hasLeftPartition } from '../writes/setChanges';
 import {
   EffectsOf,
   none,

@@ -1,11 +1,11 @@
-import { AssessContext } from '../../../assess/context';
 import {
   exceedsGraceLimit,
   needsFinalizer,
   podsOfSwap,
   SNAPSHOT_KEYS,
   VolumeSwap,
-} from '../../../model';
+} from '../../../common';
+import { AssessContext } from '../../../status/context';
 import { Effect, ordinalsOf } from '../effects';
 import { keptClaim, restoredClaim } from '../objects/swapClaims';
 import { rebindingInSource } from '../writes/inSource';

@@ -1,4 +1,4 @@
-import { parseQuantity } from '../../../kubernetes/parseQuantity';
+import { parseQuantity } from '../../../common';
 import { ephemeralClaims } from '../objects/ephemeralClaims';
 import { preparedClaim } from '../objects/manifests';
 import {

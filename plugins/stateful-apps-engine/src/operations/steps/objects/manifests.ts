@@ -1,14 +1,12 @@
 import {
+  AddedStorage,
   ANNOTATION_PREPARED_FOR,
   ANNOTATION_RECREATION,
   ANNOTATION_UPDATE_STRATEGY,
-} from '../../../annotations';
-import {
-  AddedStorage,
+  SetManifest,
   SNAPSHOT_KEYS,
   StatefulSetFacts,
-  UpdateStrategy,
-} from '../../../model';
+} from '../../../common';
 
 /** The new entry of `volumeClaimTemplates`. */
 export function claimTemplateOf(storage: AddedStorage) {
@@ -47,29 +45,6 @@ export function preparedClaim(
         ...(node && { [SNAPSHOT_KEYS.selectedNode]: node }),
       },
     },
-  };
-}
-
-/** The fields of a StatefulSet's manifest that `add-storage` changes. @internal */
-export interface SetManifest {
-  metadata: {
-    name: string;
-    namespace: string;
-    labels?: Record<string, string>;
-    annotations?: Record<string, string>;
-    finalizers?: string[];
-    ownerReferences?: object[];
-  };
-  spec: {
-    updateStrategy?: UpdateStrategy;
-    volumeClaimTemplates?: object[];
-    template: {
-      spec: {
-        securityContext?: object;
-        volumes?: Array<{ name: string }>;
-        containers: Array<{ name: string; volumeMounts?: object[] }>;
-      };
-    };
   };
 }
 

@@ -1,23 +1,21 @@
 import type { OwnerReference } from 'kubernetes-types/meta/v1';
 import {
+  AppInputs,
+  auxiliaryValue,
+  isCopyable,
+  joinSelectors,
   LABEL_HELD,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
+  LabelRequirement,
   MANAGED_BY,
-} from '../../../annotations';
-import { NOT_PRUNED } from '../../../kubernetes/argoCd';
-import {
-  auxiliaryValue,
-  isCopyable,
+  matchesLabels,
   namesApp,
-} from '../../../kubernetes/metadataKeys';
-import {
-  joinSelectors,
+  NO_SIDECARS,
+  NOT_PRUNED,
+  ObjectMetadata,
   requirementsOf,
-} from '../../../kubernetes/project/podSettings';
-import { matchesLabels } from '../../../lib/labels';
-import { AppInputs, LabelRequirement, ObjectMetadata } from '../../../model';
-import { NO_SIDECARS } from './noSidecars';
+} from '../../../common';
 
 type Labels = Record<string, string>;
 

@@ -1,7 +1,10 @@
 import { loadFixture } from '../../../__fixtures__/loadFixture';
-import { LABEL_MANAGED_BY, MANAGED_BY } from '../../../annotations';
-import { projectObject } from '../../../internal';
-import { projectPeerSelectors } from '../../../kubernetes/project/podSettings';
+import {
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
+  projectObject,
+  projectPeerSelectors,
+} from '../../../common';
 import { quorumLostInputs } from '../../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { planRepair } from '../../planRepair';

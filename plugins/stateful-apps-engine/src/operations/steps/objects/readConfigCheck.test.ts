@@ -1,4 +1,5 @@
-import { configCheckSpec, readConfigCheck } from './configCheck';
+import { configCheckSpec } from '../../../common';
+import { readConfigCheck } from './readConfigCheck';
 
 function specOf(start) {
   const volumeMounts = ['data', 'config', 'host', 'token'].map(name => ({

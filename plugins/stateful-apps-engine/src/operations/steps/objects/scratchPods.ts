@@ -1,17 +1,15 @@
 import type { PodSpec } from 'kubernetes-types/core/v1';
-import { createCommand, shellCommand } from '../../../lib/shell';
-import { RepairAction } from '../../../model';
-import { configCheckSpec } from './configCheck';
-import { KnownApp } from './ownMetadata';
 import {
+  configCheckSpec,
+  createCommand,
+  LABEL_RESCUE,
+  RepairAction,
   SCRATCH_DIR,
-  temporaryPod,
-  TemporaryPod,
+  shellCommand,
   temporarySpec,
-} from './temporaryPod';
-
-/** Labels a pod with the ID of its repair or rehearsal. No selector uses it. */
-export const LABEL_RESCUE = 'stateful-apps.io/rescue';
+} from '../../../common';
+import { KnownApp } from './ownMetadata';
+import { TemporaryPod, temporaryPod } from './temporaryPod';
 
 /** Limits a rehearsal. Kubernetes enforces it too, in case no backend is left to delete the pod. */
 export const SCRATCH_MINUTES = 30;

@@ -1,4 +1,4 @@
-import { AppInputs, ObjectMetadata, VolumeSwap } from '../../../model';
+import { AppInputs, ObjectMetadata, VolumeSwap } from '../../../common';
 import { KnownApp } from './ownMetadata';
 
 /** The name and the optional metadata of a new PVC. */

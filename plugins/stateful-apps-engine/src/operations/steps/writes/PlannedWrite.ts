@@ -1,10 +1,10 @@
-import { isPolicyDenial } from '../../../kubernetes/admission';
 import {
   DryRunRequest,
   DryRunResult,
+  isPolicyDenial,
   ObjectMetadata,
   QuotaFacts,
-} from '../../../model';
+} from '../../../common';
 
 /** A write that a step declares, and what it means for a source that applies its object. */
 export interface DeclaredWrite {

@@ -1,23 +1,13 @@
-import { ANNOTATION_FIELD_MANAGERS, MANAGED_BY } from '../../../annotations';
-import { asList, asRecord } from '../../../lib/json';
-
-export type Fields = { [key: string]: Fields | undefined };
-
-/** An entry of `metadata.managedFields`. */
-export interface Entry {
-  manager?: string;
-  operation?: string;
-  subresource?: string;
-  fieldsV1?: Fields;
-}
-
-/** The metadata of an object with a field that an operation borrows. @internal */
-export interface ManagedMeta {
-  uid?: string;
-  resourceVersion?: string;
-  annotations?: Record<string, string>;
-  managedFields?: Entry[];
-}
+import {
+  ANNOTATION_FIELD_MANAGERS,
+  asList,
+  asRecord,
+  Entry,
+  Fields,
+  MANAGED_BY,
+  ManagedMeta,
+  union,
+} from '../../../common';
 
 /** The fields of `spec` that operations change only for their own sake. @internal */
 export type BorrowedField = 'updateStrategy' | 'selector';
@@ -123,12 +113,6 @@ export function returnField(
       });
   }
   return entries.filter(it => it.fieldsV1);
-}
-
-export function union(a: Fields = {}, b: Fields = {}): Fields {
-  return Object.fromEntries(
-    Object.keys({ ...a, ...b }).map(key => [key, union(a[key], b[key])]),
-  );
 }
 
 /**

@@ -1,12 +1,12 @@
-import { isConsulChart } from '../../../assess/consul/helmChart';
-import { AssessContext } from '../../../assess/context';
-import { listNames } from '../../../lib/format';
 import {
   AddedStorage,
+  listNames,
   RepairAction,
   UpdateStrategy,
   VolumeSwap,
-} from '../../../model';
+} from '../../../common';
+import { isConsulChart } from '../../../status/consul/helmChart';
+import { AssessContext } from '../../../status/context';
 import { claimTemplateOf } from '../objects/manifests';
 import { DeclaredWrite } from './PlannedWrite';
 

@@ -1,8 +1,6 @@
-import { AssessContext } from '../../../assess/context';
-import { parseQuantity } from '../../../kubernetes/parseQuantity';
-import { QuotaFacts } from '../../../model';
+import { parseQuantity, QuotaFacts, RawTemplate } from '../../../common';
+import { AssessContext } from '../../../status/context';
 import { PlannedWrite } from './PlannedWrite';
-import { RawTemplate } from './setChanges';
 
 const EXCEEDED =
   /exceeded quota: .*, requested: (\S+), used: (\S+), limited: (\S+)/;

@@ -1,11 +1,14 @@
 import {
   ANNOTATION_ACCEPTED_LOSS,
   ANNOTATION_BACKUP_SCHEDULE,
+  DryRunRequest,
   LABEL_HELD,
-} from '../../../annotations';
-import { shellCommand } from '../../../lib/shell';
-import { DryRunRequest, SNAPSHOT_KEYS, UpdateStrategy } from '../../../model';
-import { mergePatchOf, pausePatch, RawSet } from './setChanges';
+  RawSet,
+  shellCommand,
+  SNAPSHOT_KEYS,
+  UpdateStrategy,
+} from '../../../common';
+import { mergePatchOf, pausePatch } from './setChanges';
 
 // The requests that a step's printed command, its dry run and its executor share.
 // The executor adds the UID or the resourceVersion that it has read.

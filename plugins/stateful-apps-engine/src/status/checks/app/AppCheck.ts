@@ -1,4 +1,4 @@
-import { AppVerdict, FailureMode, IdentityView, Outage } from '../../../model';
+import { AppVerdict, FailureMode, IdentityView, Outage } from '../../../common';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { AssessContext } from '../../context';
 import { MembersFinding } from '../../members/assessMembers';

@@ -1,5 +1,4 @@
-import { wholeSeconds } from '../../../lib/format';
-import { AppVerdict } from '../../../model';
+import { AppVerdict, wholeSeconds } from '../../../common';
 import { isLive } from '../../contextQueries';
 import { evidence } from '../check';
 import { operatorStep } from '../nextStep';

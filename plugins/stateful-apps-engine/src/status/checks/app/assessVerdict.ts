@@ -1,4 +1,5 @@
-import { AppVerdict } from '../../../model';
+import { AppVerdict } from '../../../common';
+import { describeFutureAcceptance } from '../../acceptedLoss';
 import { withAppCause } from '../../causes/withAppCause';
 import { checkCertificate } from '../../consul/checks/certificate';
 import { checkQuorum } from '../../consul/checks/checkQuorum';
@@ -30,17 +31,16 @@ import {
   checkMemberQuorumKnown,
   checkOutsideMembers,
 } from '../../members/appChecks';
-import { describeFutureAcceptance } from '../../acceptedLoss';
 import { checkMajorityEmptied } from '../../members/majorityLoss';
 import { problemsWith } from '../../members/memberData';
 import { checkPrimary } from '../../replication/checks';
 import { assessPatroni } from '../../replication/patroni';
+import { checkBlockedRollout } from '../failedUpdate';
 import {
   checkApiServer,
   checkSlowWatch,
   withSilentApiServer,
 } from './apiServer';
-import { checkBlockedRollout } from '../failedUpdate';
 import { AppCase, AppCheck } from './AppCheck';
 import {
   checkDeleting,

@@ -1,5 +1,4 @@
-import { connectCommand } from '../../../lib/connectCommand';
-import { AppVerdict, ResourceName } from '../../../model';
+import { AppVerdict, connectCommand, ResourceName } from '../../../common';
 import { isLive, unknownReason } from '../../contextQueries';
 import { evidence } from '../check';
 import { nextStep } from '../nextStep';

@@ -1,4 +1,4 @@
-import { AppVerdict, FailureMode, NextStep, QuorumView } from '../../../model';
+import { AppVerdict, FailureMode, NextStep, QuorumView } from '../../../common';
 import { whatIsChecked } from '../../checked';
 import { configurationFact } from '../../consul/evidence';
 import { isLive } from '../../contextQueries';

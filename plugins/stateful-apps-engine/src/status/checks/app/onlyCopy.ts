@@ -1,6 +1,4 @@
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { AppVerdict } from '../../../model';
+import { AppVerdict, listNames, shellCommand } from '../../../common';
 import { AssessContext, IdentitySlot } from '../../context';
 import {
   canDelayKarpenter,

@@ -1,6 +1,4 @@
-import { wholeSeconds } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { AppVerdict } from '../../../model';
+import { AppVerdict, shellCommand, wholeSeconds } from '../../../common';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { isForming } from '../../consul/checks/formation';
 import { leaderFacts } from '../../consul/evidence';

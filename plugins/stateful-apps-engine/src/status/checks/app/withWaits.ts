@@ -1,4 +1,4 @@
-import { AppVerdict, FailureMode, hasTrait } from '../../../model';
+import { AppVerdict, FailureMode, hasTrait } from '../../../common';
 import { isOutOfService } from '../../history/downtime';
 import { AppCase } from './AppCheck';
 

@@ -1,4 +1,4 @@
-import { FailureMode, IdentityView, Verdict, WaitView } from '../../../model';
+import { FailureMode, IdentityView, Verdict, WaitView } from '../../../common';
 import { FoundCause } from '../../causes/findCause';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { AssessContext, IdentitySlot } from '../../context';

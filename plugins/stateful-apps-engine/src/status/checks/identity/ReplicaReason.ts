@@ -1,4 +1,4 @@
-import { FailureMode } from '../../../model';
+import { FailureMode } from '../../../common';
 
 /** A reason that is copied from Kubernetes, which has no fixed list of them. */
 export type KubernetesReason = string & { readonly source: 'kubernetes' };

@@ -1,5 +1,4 @@
-import { ANNOTATION_WEB_PATH } from '../../../annotations';
-import { FailureMode, MemberView } from '../../../model';
+import { ANNOTATION_WEB_PATH, FailureMode, MemberView } from '../../../common';
 import { withCause } from '../../causes/withCause';
 import { checkJoin, checkLeftData, checkName } from '../../consul/checks/join';
 import { checkMember } from '../../consul/checks/member';

@@ -1,6 +1,8 @@
-import { ANNOTATION_SAME_PAGE } from '../../../annotations';
-import { annotateCommand } from '../../../kubernetes/annotateCommand';
-import { PageView } from '../../../model';
+import {
+  annotateCommand,
+  ANNOTATION_SAME_PAGE,
+  PageView,
+} from '../../../common';
 import {
   answerStep,
   returnMode,

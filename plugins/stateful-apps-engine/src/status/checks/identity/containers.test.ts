@@ -1,5 +1,5 @@
 import { loadFixture } from '../../../__fixtures__';
-import { ContainerFacts } from '../../../model';
+import { ContainerFacts } from '../../../common';
 import { assessApp } from '../../assessApp';
 
 /** The second pod has another container, which has stopped. */

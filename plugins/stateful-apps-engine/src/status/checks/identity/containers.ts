@@ -1,5 +1,9 @@
-import { PULL_FAILURES } from '../../../kubernetes/pullFailures';
-import { ContainerFacts, FailureMode, NextStep } from '../../../model';
+import {
+  ContainerFacts,
+  FailureMode,
+  NextStep,
+  PULL_FAILURES,
+} from '../../../common';
 import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { podDeletionWarning } from '../../volumes/deletionCost';

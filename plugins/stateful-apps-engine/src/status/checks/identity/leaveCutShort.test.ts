@@ -1,5 +1,5 @@
 import { loadFixture } from '../../../__fixtures__';
-import { ConsulProbe, IdentityIncarnation, SeenBefore } from '../../../model';
+import { ConsulProbe, IdentityIncarnation, SeenBefore } from '../../../common';
 import { assessApp } from '../../assessApp';
 
 const REPLACED = '2026-12-17T06:43:27Z';

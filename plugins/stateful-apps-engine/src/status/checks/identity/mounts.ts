@@ -1,5 +1,4 @@
-import { shellCommand } from '../../../lib/shell';
-import { EventFacts } from '../../../model';
+import { EventFacts, shellCommand } from '../../../common';
 import { stalledProgress } from '../../consul/checks/memberState';
 import { nodesOfVolumes } from '../../placement/scheduler';
 import { THRESHOLDS } from '../../thresholds';

@@ -1,4 +1,4 @@
-import { NodeFacts, PodFacts } from '../../../model';
+import { NodeFacts, PodFacts } from '../../../common';
 import { AssessContext } from '../../context';
 import { isLive } from '../../contextQueries';
 import { EXPECTED_DURATIONS } from '../../thresholds';

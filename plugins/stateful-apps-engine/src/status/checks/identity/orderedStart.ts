@@ -1,6 +1,12 @@
-import { listFirst } from '../../../lib/format';
-import { quote, recreateCommand, shellCommand } from '../../../lib/shell';
-import { NextStep, PodFacts, StatefulSetFacts } from '../../../model';
+import {
+  listFirst,
+  NextStep,
+  PodFacts,
+  quote,
+  recreateCommand,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../common';
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';

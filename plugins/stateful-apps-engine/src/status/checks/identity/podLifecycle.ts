@@ -1,6 +1,10 @@
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import { EventFacts, NextStep, PodFacts } from '../../../model';
+import {
+  EventFacts,
+  listNames,
+  NextStep,
+  PodFacts,
+  shellCommand,
+} from '../../../common';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { deletionRequestedAt } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';

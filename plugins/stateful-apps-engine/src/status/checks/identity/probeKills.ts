@@ -1,5 +1,4 @@
-import { shellCommand } from '../../../lib/shell';
-import { ContainerFacts, EventFacts } from '../../../model';
+import { ContainerFacts, EventFacts, shellCommand } from '../../../common';
 import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';

@@ -1,6 +1,4 @@
-import { shellCommand } from '../../../lib/shell';
-import { cleanText } from '../../../lib/text';
-import { PodFacts } from '../../../model';
+import { cleanText, PodFacts, shellCommand } from '../../../common';
 import { matchCause } from '../../causes/CAUSES';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { seenSince, timeSince } from '../../contextQueries';

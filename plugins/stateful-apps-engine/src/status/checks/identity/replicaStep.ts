@@ -1,5 +1,4 @@
-import { majorityOf } from '../../../lib/majority';
-import { NextStep, VolumeSnapshotFacts } from '../../../model';
+import { majorityOf, NextStep, VolumeSnapshotFacts } from '../../../common';
 import { isLive } from '../../contextQueries';
 import { isReady } from '../../identityState';
 import { nodesOfVolumes } from '../../placement/scheduler';

@@ -1,5 +1,9 @@
-import { listFirst } from '../../../lib/format';
-import { FailureMode, NodeFacts } from '../../../model';
+import {
+  FailureMode,
+  listFirst,
+  namedClaims,
+  NodeFacts,
+} from '../../../common';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
@@ -8,7 +12,6 @@ import { admits } from '../../placement/placement';
 import { nodesOfVolumes } from '../../placement/scheduler';
 import { THRESHOLDS } from '../../thresholds';
 import { remainingCopies } from '../../volumes/deletionCost';
-import { namedClaims } from '../../volumes/sharedVolumes';
 import { evidence } from '../check';
 import { nextStep, operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck } from './IdentityCheck';

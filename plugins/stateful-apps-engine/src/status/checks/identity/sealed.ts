@@ -1,4 +1,4 @@
-import { shellCommand } from '../../../lib/shell';
+import { shellCommand } from '../../../common';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';

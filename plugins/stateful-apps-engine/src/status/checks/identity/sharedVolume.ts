@@ -1,7 +1,8 @@
+import { namedClaims } from '../../../common';
 import { serverContainer, timeSince } from '../../contextQueries';
 import { adviseRecreation } from '../../source/adviseRecreation';
 import { THRESHOLDS } from '../../thresholds';
-import { namedClaims, sharedDataVolume } from '../../volumes/sharedVolumes';
+import { sharedDataVolume } from '../../volumes/sharedVolumes';
 import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';

@@ -1,7 +1,10 @@
-import { publicMessage } from '../../../lib/containerOutput';
-import { asSentence } from '../../../lib/json';
-import { shellCommand } from '../../../lib/shell';
-import { EventFacts, PodFacts } from '../../../model';
+import {
+  asSentence,
+  EventFacts,
+  PodFacts,
+  publicMessage,
+  shellCommand,
+} from '../../../common';
 import { stalledProgress } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';
 import { podReason } from '../../identityState';

@@ -1,11 +1,14 @@
-import { shellCommand } from '../../../lib/shell';
-import { ClaimFacts, NextStep } from '../../../model';
+import {
+  ClaimFacts,
+  namedClaims,
+  NextStep,
+  shellCommand,
+} from '../../../common';
 import { AssessContext } from '../../context';
 import { isLive, timeSince } from '../../contextQueries';
 import { withPrecautions } from '../../source/adviseRecreation';
 import { remainingCopies } from '../../volumes/deletionCost';
 import { explainClaim, rebindCommand } from '../../volumes/explainClaim';
-import { namedClaims } from '../../volumes/sharedVolumes';
 import {
   mayBeMisbound,
   outlivesClaim,

@@ -1,4 +1,4 @@
-import { ClaimResizeView, FailureMode, VolumeView } from '../../../model';
+import { ClaimResizeView, FailureMode, VolumeView } from '../../../common';
 import { explainFill } from '../../volumes/explainFill';
 import { explainResize } from '../../volumes/explainResize';
 import { hasRoom, usageOf } from '../../volumes/usage';

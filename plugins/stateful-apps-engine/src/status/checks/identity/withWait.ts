@@ -1,6 +1,4 @@
-import { wholeSeconds } from '../../../lib/format';
-import { asSentence } from '../../../lib/json';
-import { WaitView } from '../../../model';
+import { asSentence, WaitView, wholeSeconds } from '../../../common';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { messageEvidence, quoteDriver } from '../../waits/events';
 import { findWait } from '../../waits/findWait';

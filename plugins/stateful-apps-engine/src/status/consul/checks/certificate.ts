@@ -1,4 +1,4 @@
-import { listFirst } from '../../../lib/format';
+import { listFirst } from '../../../common';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { knownCertificate, renewalStep } from '../certificates';
 

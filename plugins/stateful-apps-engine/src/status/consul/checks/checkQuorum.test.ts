@@ -1,5 +1,5 @@
 import { loadFixture } from '../../../__fixtures__';
-import { AppVerdict, ConsulProbe } from '../../../model';
+import { AppVerdict, ConsulProbe } from '../../../common';
 import { replacePods } from '../../__testUtils__/replacePods';
 import { assessApp } from '../../assessApp';
 import { nextRaftRecord } from '../history/nextRaftRecord';

@@ -1,5 +1,4 @@
-import { listNames } from '../../../lib/format';
-import { AppVerdict, Evidence, NextStep } from '../../../model';
+import { AppVerdict, Evidence, listNames, NextStep } from '../../../common';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import { logsCommand, operatorStep } from '../../checks/nextStep';

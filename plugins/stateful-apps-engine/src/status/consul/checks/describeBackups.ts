@@ -1,5 +1,4 @@
-import { ANNOTATION_SNAPSHOTS } from '../../../annotations';
-import { wholeSeconds } from '../../../lib/format';
+import { ANNOTATION_SNAPSHOTS, wholeSeconds } from '../../../common';
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
 

@@ -1,4 +1,4 @@
-import { shellCommand } from '../../../lib/shell';
+import { shellCommand } from '../../../common';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';

@@ -1,4 +1,4 @@
-import { execCommand, quote } from '../../../lib/shell';
+import { execCommand, quote } from '../../../common';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { operatorStep } from '../../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../../context';

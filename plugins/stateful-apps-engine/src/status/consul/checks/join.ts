@@ -1,5 +1,4 @@
-import { execCommand, quote } from '../../../lib/shell';
-import { StatefulSetFacts } from '../../../model';
+import { execCommand, quote, StatefulSetFacts } from '../../../common';
 import { evidence } from '../../checks/check';
 import { IdentityCheck } from '../../checks/identity/IdentityCheck';
 import { nextStep, operatorStep } from '../../checks/nextStep';

@@ -1,5 +1,4 @@
-import { asSentence } from '../../../lib/json';
-import { Evidence, MemberView } from '../../../model';
+import { asSentence, Evidence, MemberView } from '../../../common';
 import { evidence } from '../../checks/check';
 import {
   IdentityCase,

@@ -1,4 +1,4 @@
-import { FailureMode, NextStep } from '../../../model';
+import { FailureMode, NextStep } from '../../../common';
 import { IdentityCase } from '../../checks/identity/IdentityCheck';
 import {
   accessStep,

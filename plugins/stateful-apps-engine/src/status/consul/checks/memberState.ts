@@ -1,5 +1,4 @@
-import { wholeSeconds } from '../../../lib/format';
-import { EventFacts, Evidence, PodFacts } from '../../../model';
+import { EventFacts, Evidence, PodFacts, wholeSeconds } from '../../../common';
 import { IdentityCase } from '../../checks/identity/IdentityCheck';
 import { ReplicaReason } from '../../checks/identity/ReplicaReason';
 import { AssessContext } from '../../context';

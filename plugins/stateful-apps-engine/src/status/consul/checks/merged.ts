@@ -1,5 +1,4 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
-import { wholeSeconds } from '../../../lib/format';
+import { ANNOTATION_ACCEPTED_LOSS, wholeSeconds } from '../../../common';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { operatorStep } from '../../checks/nextStep';
 import { configurationFact } from '../evidence';

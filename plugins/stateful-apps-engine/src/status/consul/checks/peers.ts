@@ -1,6 +1,4 @@
-import { listNames } from '../../../lib/format';
-import { execCommand, quote } from '../../../lib/shell';
-import { AppVerdict } from '../../../model';
+import { AppVerdict, execCommand, listNames, quote } from '../../../common';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { checkIdentities } from '../../checks/app/identities';
 import { evidence } from '../../checks/check';

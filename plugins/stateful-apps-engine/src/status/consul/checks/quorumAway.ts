@@ -1,12 +1,12 @@
-import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import {
   AppVerdict,
   hasTrait,
   isWorse,
+  listNames,
   NextStep,
+  shellCommand,
   worstOf,
-} from '../../../model';
+} from '../../../common';
 import { CAUSES } from '../../causes/CAUSES';
 import { AppCase } from '../../checks/app/AppCheck';
 import { latestStep } from '../../checks/app/identities';

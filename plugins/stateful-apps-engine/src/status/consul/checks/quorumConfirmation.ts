@@ -1,5 +1,10 @@
-import { listNames, wholeSeconds } from '../../../lib/format';
-import { Evidence, hasTrait, NextStep } from '../../../model';
+import {
+  Evidence,
+  hasTrait,
+  listNames,
+  NextStep,
+  wholeSeconds,
+} from '../../../common';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import {

@@ -1,5 +1,4 @@
-import { publicMessage } from '../../../lib/containerOutput';
-import { Evidence, MemberView } from '../../../model';
+import { Evidence, MemberView, publicMessage } from '../../../common';
 import { evidence } from '../../checks/check';
 import {
   IdentityCase,

@@ -1,7 +1,11 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
-import { annotateCommand } from '../../../kubernetes/annotateCommand';
-import { wholeSeconds } from '../../../lib/format';
-import { AppVerdict, RaftMark, StatefulSetFacts } from '../../../model';
+import {
+  annotateCommand,
+  ANNOTATION_ACCEPTED_LOSS,
+  AppVerdict,
+  RaftMark,
+  StatefulSetFacts,
+  wholeSeconds,
+} from '../../../common';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import { operatorStep } from '../../checks/nextStep';

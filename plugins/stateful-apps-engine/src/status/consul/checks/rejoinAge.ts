@@ -1,5 +1,4 @@
-import { execCommand, quote } from '../../../lib/shell';
-import { FailureMode } from '../../../model';
+import { execCommand, FailureMode, quote } from '../../../common';
 import { evidence } from '../../checks/check';
 import {
   IdentityCase,

@@ -1,4 +1,4 @@
-import { AppInputs, ConsulProbe, PodFacts, RaftRecord } from '../../../model';
+import { AppInputs, ConsulProbe, PodFacts, RaftRecord } from '../../../common';
 import { dataOf } from '../../history/history';
 
 type Recorded = NonNullable<RaftRecord['clusterId']>;

@@ -1,8 +1,7 @@
-import { appUidOf } from '../../../lib/appUid';
-import { AppInputs, RaftRecord } from '../../../model';
+import { AppInputs, appUidOf, RaftRecord } from '../../../common';
+import { isLossAccepted, withEarlierAcceptance } from '../../acceptedLoss';
 import { compareClusterId } from './clusterId';
 import { raftAnswersOf } from './raftAnswers';
-import { isLossAccepted, withEarlierAcceptance } from '../../acceptedLoss';
 import { isAhead } from './raftMarks';
 
 type Loss = NonNullable<RaftRecord['lost']>;

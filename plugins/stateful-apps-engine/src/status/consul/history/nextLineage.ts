@@ -4,7 +4,7 @@ import {
   Lineage,
   LineageServer,
   stringifyAppRef,
-} from '../../../model';
+} from '../../../common';
 import { isLossAccepted, withEarlierAcceptance } from '../../acceptedLoss';
 
 /** Finds the app that ran a server. */

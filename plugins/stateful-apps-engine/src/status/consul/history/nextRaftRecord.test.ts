@@ -1,7 +1,11 @@
 import { loadFixture } from '../../../__fixtures__';
-import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
-import { annotatedBy } from '../../../lib/__testUtils__/annotatedBy';
-import { AppInputs, ConsulProbe, RaftRecord } from '../../../model';
+import { annotatedBy } from '../../../__testUtils__/annotatedBy';
+import {
+  ANNOTATION_ACCEPTED_LOSS,
+  AppInputs,
+  ConsulProbe,
+  RaftRecord,
+} from '../../../common';
 import { assessApp } from '../../assessApp';
 import { nextRaftRecord } from './nextRaftRecord';
 

@@ -1,4 +1,5 @@
-import { AppInputs, RaftRecord, RecordedServer } from '../../../model';
+import { AppInputs, RaftRecord, RecordedServer } from '../../../common';
+import { isLossAccepted } from '../../acceptedLoss';
 import {
   nextLoss,
   remainingLoss,
@@ -11,7 +12,6 @@ import {
   raftAnswersOf,
   ReportingServer,
 } from './raftAnswers';
-import { isLossAccepted } from '../../acceptedLoss';
 import {
   findFormerServer,
   hasDivergedLog,

@@ -4,7 +4,7 @@ import {
   RaftMark,
   RaftRecord,
   RecordedServer,
-} from '../../../model';
+} from '../../../common';
 import { mostUpToDate } from './raftMarks';
 
 /** The response of a server that is in Raft. */

@@ -1,4 +1,4 @@
-import { RaftMark, RaftRecord } from '../../../model';
+import { RaftMark, RaftRecord } from '../../../common';
 
 /**
  * Whether log `a` is more up to date than `b`, by Raft's election rule: later

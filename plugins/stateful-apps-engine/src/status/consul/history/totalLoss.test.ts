@@ -1,5 +1,5 @@
 import { loadFixture } from '../../../__fixtures__';
-import { AppInputs, ConsulProbe, RaftRecord } from '../../../model';
+import { AppInputs, ConsulProbe, RaftRecord } from '../../../common';
 import { replacePods } from '../../__testUtils__/replacePods';
 import { assessApp } from '../../assessApp';
 import { nextRaftRecord } from './nextRaftRecord';

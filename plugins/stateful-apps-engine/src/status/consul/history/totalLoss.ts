@@ -1,4 +1,4 @@
-import { AppInputs, RaftRecord } from '../../../model';
+import { AppInputs, RaftRecord } from '../../../common';
 import { assessApp } from '../../assessApp';
 import { IdentitySlot } from '../../context';
 import { serverContainer } from '../../contextQueries';

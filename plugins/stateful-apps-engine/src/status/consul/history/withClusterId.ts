@@ -1,7 +1,7 @@
-import { AppInputs, RaftMark, RaftRecord } from '../../../model';
+import { AppInputs, RaftMark, RaftRecord } from '../../../common';
+import { isLossAccepted } from '../../acceptedLoss';
 import { compareClusterId, idOfNewServers, isSecondary } from './clusterId';
 import { nextLoss, wasAccepted, withLoss } from './losses';
-import { isLossAccepted } from '../../acceptedLoss';
 
 /** Notes the ID that new servers show, beside the recorded one. */
 function withReplacement(record: RaftRecord, id?: string): RaftRecord {

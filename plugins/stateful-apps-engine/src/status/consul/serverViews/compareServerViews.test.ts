@@ -1,5 +1,5 @@
 import { FixtureName, loadFixture } from '../../../__fixtures__';
-import { AppInputs, ConsulProbe, ServerViews } from '../../../model';
+import { AppInputs, ConsulProbe, ServerViews } from '../../../common';
 import { compareServerViews } from './compareServerViews';
 
 /** Compares the server views of a recorded cluster after modifying them. */

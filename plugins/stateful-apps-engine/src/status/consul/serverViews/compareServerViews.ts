@@ -1,10 +1,10 @@
-import { wholeSeconds } from '../../../lib/format';
 import {
   AppInputs,
   ConsulProbe,
   ServerAnswers,
   ServerViews,
-} from '../../../model';
+  wholeSeconds,
+} from '../../../common';
 import { AssessContext } from '../../context';
 import { createContext } from '../../createContext';
 import { ServerView } from '../serverView';

@@ -3,7 +3,7 @@ import {
   GossipSight,
   RaftPeerView,
   ServerDifference,
-} from '../../../model';
+} from '../../../common';
 import { AssessContext } from '../../context';
 import { hostOf } from '../addresses';
 import { raftConfiguration } from '../raftConfiguration';

@@ -1,5 +1,4 @@
-import { listNames } from '../../../lib/format';
-import { GossipSight } from '../../../model';
+import { GossipSight, listNames } from '../../../common';
 import { hostOf } from '../addresses';
 import { ServerView } from '../serverView';
 import { DifferenceCheck } from './comparison';

@@ -1,5 +1,4 @@
-import { listNames } from '../../../lib/format';
-import { RaftPeerView, ServerDifference } from '../../../model';
+import { listNames, RaftPeerView, ServerDifference } from '../../../common';
 import { entriesBehind, trailingLogs } from '../replication';
 import { isEmpty, ServerView } from '../serverView';
 import { Comparison, DifferenceCheck, peersOf } from './comparison';

@@ -15,12 +15,12 @@ import Typography from '@material-ui/core/Typography';
 import CloseIcon from '@material-ui/icons/Close';
 import Alert from '@material-ui/lab/Alert';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { useSnippetStyles } from '../../components/Copy';
-import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
-import { Inspected } from '../board/InspectButtons';
-import { BoardModel, IdentityModel } from '../board/model/board';
-import { ReplicaDetails } from '../board/ReplicaDetails';
+import { useSnippetStyles } from '../../../components/Copy';
+import { useText } from '../../../hooks/useText';
+import { visibleText } from '../../../model/text';
+import { Inspected } from '../InspectButtons';
+import { BoardModel, IdentityModel } from '../model/board';
+import { ReplicaDetails } from '../ReplicaDetails';
 import { eventsModel } from './model';
 import { useKubernetesRead } from './useKubernetesRead';
 

@@ -1,5 +1,5 @@
 import { EventsContentProps } from '@backstage/plugin-kubernetes-react';
-import { visibleText } from '../../model/text';
+import { visibleText } from '../../../model/text';
 
 type Events = EventsContentProps['events'];
 

@@ -1,7 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { kubernetesApiRef } from '@backstage/plugin-kubernetes-react';
 import useAsync from 'react-use/esm/useAsync';
-import { readThroughKubernetes } from '../../api/readThroughKubernetes';
+import { readThroughKubernetes } from '../../../api/readThroughKubernetes';
 
 /**
  * Reads a Kubernetes API path once, through the Kubernetes plugin. Returns

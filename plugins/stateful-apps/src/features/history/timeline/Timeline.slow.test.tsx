@@ -1,16 +1,16 @@
 import { AppView, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { consulView } from '../../__testUtils__/appView';
-import { consulEntity } from '../../__testUtils__/entity';
-import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
-import { FakeBackend } from '../../__testUtils__/FakeBackend';
-import { mockServer } from '../../__testUtils__/mockServer';
-import { NOW } from '../../__testUtils__/now';
-import { recordedTimeline } from '../../__testUtils__/recordedTimeline';
-import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { openTab } from '../../__testUtils__/subTabs';
-import { EntityStateful } from '../entity/EntityStateful';
+import { consulView } from '../../../__testUtils__/appView';
+import { consulEntity } from '../../../__testUtils__/entity';
+import { expectNoViolations } from '../../../__testUtils__/expectNoViolations';
+import { FakeBackend } from '../../../__testUtils__/FakeBackend';
+import { mockServer } from '../../../__testUtils__/mockServer';
+import { NOW } from '../../../__testUtils__/now';
+import { recordedTimeline } from '../../../__testUtils__/recordedTimeline';
+import { renderWithBackend } from '../../../__testUtils__/renderWithBackend';
+import { openTab } from '../../../__testUtils__/subTabs';
+import { EntityStateful } from '../../entity/EntityStateful';
 
 /** The timeline of a Consul cluster that lost two servers. */
 const story = recordedTimeline(

@@ -4,17 +4,17 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
 import { memo, ReactNode } from 'react';
 import useSet from 'react-use/esm/useSet';
-import { DataTable } from '../../components/DataTable';
-import { FactLine } from '../../components/FactLine';
-import { InlineCode } from '../../components/InlineCode';
-import { TextButton } from '../../components/TextButton';
-import { ToneIcon } from '../../components/ToneIcon';
-import { useFactNavigation } from '../../components/useFactNavigation';
-import { UserLink } from '../../components/UserLink';
-import { useToneStyles } from '../../components/useToneStyles';
-import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
-import { useOpenRepair } from '../repair/useOpenRepair';
+import { DataTable } from '../../../components/DataTable';
+import { FactLine } from '../../../components/FactLine';
+import { InlineCode } from '../../../components/InlineCode';
+import { TextButton } from '../../../components/TextButton';
+import { ToneIcon } from '../../../components/ToneIcon';
+import { useFactNavigation } from '../../../components/useFactNavigation';
+import { UserLink } from '../../../components/UserLink';
+import { useToneStyles } from '../../../components/useToneStyles';
+import { useText } from '../../../hooks/useText';
+import { visibleText } from '../../../model/text';
+import { useOpenRepair } from '../../operations/useOpenRepair';
 import { TimelineRowModel } from './model';
 
 const useTimelineRowStyles = makeStyles(

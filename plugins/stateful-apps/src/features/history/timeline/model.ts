@@ -1,10 +1,10 @@
 import { AppRef, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { escapeMarkdown } from '@stateful-apps/backstage-plugin-common/internal';
-import { Checked, stateAppearance, Tone } from '../../model/appearance';
-import { createFact, Fact } from '../../model/Fact';
-import { formatTime } from '../../model/format';
-import { visibleText } from '../../model/text';
-import { Translate } from '../../translations/Translate';
+import { Checked, stateAppearance, Tone } from '../../../model/appearance';
+import { createFact, Fact } from '../../../model/Fact';
+import { formatTime } from '../../../model/format';
+import { visibleText } from '../../../model/text';
+import { Translate } from '../../../translations/Translate';
 
 /** One entry, ready to be shown. */
 export interface TimelineRowModel {

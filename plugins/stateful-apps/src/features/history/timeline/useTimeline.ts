@@ -1,7 +1,7 @@
 import { AppRef, TimelineView } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useState } from 'react';
-import { StatefulAppsApi } from '../../api';
-import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
+import { StatefulAppsApi } from '../../../api';
+import { QueryResult, useAppQuery } from '../../../hooks/useAppQuery';
 
 /** The backend's maximum page size. */
 const PAGE = 200;

@@ -1,5 +1,5 @@
-import { emptyTrends } from '../../__testUtils__/emptyTrends';
-import { NOW } from '../../__testUtils__/now';
+import { emptyTrends } from '../../../__testUtils__/emptyTrends';
+import { NOW } from '../../../__testUtils__/now';
 import { timeScale } from './TimeAxis';
 
 const ago = (minutes: number) =>

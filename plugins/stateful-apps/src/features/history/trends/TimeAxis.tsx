@@ -1,8 +1,8 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { TrendRange, TrendsView } from '@stateful-apps/backstage-plugin-common';
 import { PointerEvent } from 'react';
-import { toneColor } from '../../components/useToneStyles';
-import { useText } from '../../hooks/useText';
+import { toneColor } from '../../../components/useToneStyles';
+import { useText } from '../../../hooks/useText';
 
 const TICK_MINUTES: Record<TrendRange, number> = {
   '1h': 15,

@@ -5,9 +5,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { line } from 'd3-shape';
 import { KeyboardEvent, useId, useState } from 'react';
-import { toneColor } from '../../components/useToneStyles';
-import { useText } from '../../hooks/useText';
-import { formatBytes, formatTime } from '../../model/format';
+import { toneColor } from '../../../components/useToneStyles';
+import { useText } from '../../../hooks/useText';
+import { formatBytes, formatTime } from '../../../model/format';
 import { axisMax, gapsOf, stepsWithData } from './chartModel';
 import { indexAfterKey, TimeAxis, timeScale } from './TimeAxis';
 

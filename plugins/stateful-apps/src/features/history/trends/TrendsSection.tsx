@@ -10,12 +10,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useCallback } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
-import { AsyncContent } from '../../components/AsyncContent';
-import { Section } from '../../components/Section';
-import { useAppQuery } from '../../hooks/useAppQuery';
-import { usePoll } from '../../hooks/usePoll';
-import { useText } from '../../hooks/useText';
+import { StatefulAppsApi, statefulAppsApiRef } from '../../../api';
+import { AsyncContent } from '../../../components/AsyncContent';
+import { Section } from '../../../components/Section';
+import { useAppQuery } from '../../../hooks/useAppQuery';
+import { usePoll } from '../../../hooks/usePoll';
+import { useText } from '../../../hooks/useText';
 
 const RANGES: readonly TrendRange[] = ['1h', '24h', '7d'];
 const POLL_MS: Record<TrendRange, number> = {

@@ -1,5 +1,5 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { useText } from '../../hooks/useText';
+import { useText } from '../../../hooks/useText';
 import { TrendChart } from './TrendChart';
 import { TrendsSection } from './TrendsSection';
 

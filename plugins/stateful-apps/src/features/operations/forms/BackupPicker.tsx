@@ -8,14 +8,14 @@ import { backupToRestore } from '@stateful-apps/backstage-plugin-common/internal
 import { useEffect, useRef } from 'react';
 import { errorMessage } from '../../../api/errors';
 import { ChoiceSelect } from '../../../components/ChoiceSelect';
+import { useBackups } from '../../../hooks/useBackups';
 import { useText } from '../../../hooks/useText';
+import { cautionsOf } from '../../../model/backups';
 import { formatTime } from '../../../model/format';
 import { visibleSentence } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
-import { cautionsOf } from '../../backups/model';
-import { useBackups } from '../../backups/useBackups';
-import { readPath } from '../readPath';
-import { readApp } from './ChosenApp';
+import { readApp } from '../../scaffolder/ChosenApp';
+import { readPath } from '../../scaffolder/readPath';
 import { BackupPickerProps } from './definitions';
 
 /** Picks a backup of the form's app, and preselects the restore action's default. */

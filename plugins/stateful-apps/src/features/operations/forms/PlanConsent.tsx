@@ -18,12 +18,12 @@ import { AsyncContent } from '../../../components/AsyncContent';
 import { CopyButton } from '../../../components/Copy';
 import { TextButton } from '../../../components/TextButton';
 import { useText } from '../../../hooks/useText';
-import { RestorePreview } from '../../backups/RestorePreview';
-import { ConsentFields } from '../../repair/Consent';
-import { PlanDetails } from '../../repair/PlanDetails';
-import { Expiry } from '../../repair/PlanDialog';
-import { ConsentState, useConsent } from '../../repair/useApproval';
-import { useDisplayedPlan, useRepairPlan } from '../../repair/usePlan';
+import { ConsentFields } from '../Consent';
+import { PlanDetails } from '../PlanDetails';
+import { Expiry } from '../PlanDialog';
+import { RestorePreview } from '../restore/RestorePreview';
+import { ConsentState, useConsent } from '../useApproval';
+import { useDisplayedPlan, useRepairPlan } from '../usePlan';
 
 /** The user's answer to a plan. */
 export interface Answer {

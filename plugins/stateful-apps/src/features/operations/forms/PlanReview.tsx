@@ -10,14 +10,14 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useEffect, useMemo, useState } from 'react';
 import { TargetCluster } from '../../../components/ClusterHint';
+import { useBackups } from '../../../hooks/useBackups';
 import { useText } from '../../../hooks/useText';
 import { formatTime } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
-import { useBackups } from '../../backups/useBackups';
 import { OpenManual } from '../../manual/ReasonLink';
-import { useRepairs } from '../../repair/useRepairs';
-import { readPath } from '../readPath';
-import { ChosenApp, readApp } from './ChosenApp';
+import { ChosenApp, readApp } from '../../scaffolder/ChosenApp';
+import { readPath } from '../../scaffolder/readPath';
+import { useRepairs } from '../useRepairs';
 import { PlanReviewProps } from './definitions';
 import { Answer, PlanConsent } from './PlanConsent';
 

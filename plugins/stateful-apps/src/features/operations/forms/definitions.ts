@@ -2,7 +2,7 @@ import {
   CustomFieldValidator,
   makeFieldSchema,
 } from '@backstage/plugin-scaffolder-react';
-import { translatorOf } from '../validate';
+import { translatorOf } from '../../scaffolder/validate';
 
 const APP_FIELD = 'Path of the app in the form data. Default: app';
 

@@ -4,11 +4,11 @@ import {
   useTemplateSecrets,
 } from '@backstage/plugin-scaffolder-react';
 import { Stepper } from '@backstage/plugin-scaffolder-react/alpha';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
+import { planRepair } from '@stateful-apps/engine/operations';
 import {
   quorumLostInputs,
   restorePlanView,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+} from '@stateful-apps/engine/testUtils';
 import { act, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 // eslint-disable-next-line no-restricted-imports -- The test renders the shipped templates.

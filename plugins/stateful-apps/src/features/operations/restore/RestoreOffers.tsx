@@ -10,14 +10,14 @@ import {
   undoOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useId } from 'react';
-import { errorMessage } from '../../api/errors';
-import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
-import { visibleSentence } from '../../model/text';
-import { useOpenRepair } from '../repair/useOpenRepair';
-import { previousBackup } from './model';
-import { useBackups } from './useBackups';
-import { useBackupStyles } from './useBackupStyles';
+import { errorMessage } from '../../../api/errors';
+import { useBackupStyles } from '../../../components/useBackupStyles';
+import { useBackups } from '../../../hooks/useBackups';
+import { useText } from '../../../hooks/useText';
+import { previousBackup } from '../../../model/backups';
+import { formatTime } from '../../../model/format';
+import { visibleSentence } from '../../../model/text';
+import { useOpenRepair } from '../useOpenRepair';
 
 /** After the loss of all data: one button that restores the last backup from before the loss. */
 export function RecoveryOffer(props: {

@@ -1,5 +1,5 @@
-import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppView,
@@ -8,15 +8,15 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId } from 'react';
-import { refusalMessage } from '../../api/errors';
-import { AsyncContent } from '../../components/AsyncContent';
-import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
-import { visibleText } from '../../model/text';
+import { refusalMessage } from '../../../api/errors';
+import { AsyncContent } from '../../../components/AsyncContent';
+import { useBackupStyles } from '../../../components/useBackupStyles';
+import { useBackupDiff } from '../../../hooks/useBackups';
+import { useText } from '../../../hooks/useText';
+import { commonPrefix, hasNoKeys, narrowDiff } from '../../../model/backups';
+import { formatTime } from '../../../model/format';
+import { visibleText } from '../../../model/text';
 import { KeyChanges } from './KeyChanges';
-import { commonPrefix, hasNoKeys, narrowDiff } from './model';
-import { useBackupDiff } from './useBackups';
-import { useBackupStyles } from './useBackupStyles';
 
 /** Few enough to leave the plan in view. */
 const FIRST_ROWS = 3;

@@ -7,11 +7,11 @@ import {
   RestoreWarning,
 } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
-import { SmallTable } from '../../components/SmallTable';
-import { TextButton } from '../../components/TextButton';
-import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
-import { useBackupStyles } from './useBackupStyles';
+import { SmallTable } from '../../../components/SmallTable';
+import { TextButton } from '../../../components/TextButton';
+import { useBackupStyles } from '../../../components/useBackupStyles';
+import { useText } from '../../../hooks/useText';
+import { visibleText } from '../../../model/text';
 
 const FIRST_NAMES = 3;
 const KINDS = ['added', 'changed', 'removed'] as const;

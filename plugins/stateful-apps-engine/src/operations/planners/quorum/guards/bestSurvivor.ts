@@ -1,17 +1,17 @@
-import { evidence } from '../../../../assess/checks/check';
-import { isReadReplica } from '../../../../assess/consul/outsideServers';
-import { hasHiddenLog } from '../../../../assess/consul/serverView';
-import { remainingCopies } from '../../../../assess/volumes/deletionCost';
 import {
   execCommand,
   quote,
+  RECOVERY_GUIDE_URL,
   serverRequestCommand,
-} from '../../../../lib/shell';
+} from '../../../../common';
+import { evidence } from '../../../../status/checks/check';
+import { isReadReplica } from '../../../../status/consul/outsideServers';
+import { hasHiddenLog } from '../../../../status/consul/serverView';
+import { remainingCopies } from '../../../../status/volumes/deletionCost';
 import {
   discardDataCommand,
   showStatefulSetCommand,
 } from '../../../facts/commands';
-import { RECOVERY_GUIDE_URL } from '../../../facts/recoveryGuide';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { Guard } from '../../../judge/prechecks/Guard';
 

@@ -1,4 +1,4 @@
-import { AppInputs, ConsulTraits, DetectedApp } from '../../../../model';
+import { AppInputs, ConsulTraits, DetectedApp } from '../../../../common';
 import {
   hideServer,
   onEmptyDir,

@@ -1,27 +1,27 @@
-import { evidence } from '../../../../assess/checks/check';
-import { failedCreate } from '../../../../assess/checks/identity/podLifecycle';
+import {
+  Evidence,
+  execCommand,
+  listNames,
+  patchSpecCommand,
+  RECOVERY_GUIDE_URL,
+  shellCommand,
+} from '../../../../common';
+import { evidence } from '../../../../status/checks/check';
+import { failedCreate } from '../../../../status/checks/identity/podLifecycle';
 import {
   canCorrectExpect,
   templateWithoutCount,
-} from '../../../../assess/consul/bootstrapExpect';
+} from '../../../../status/consul/bootstrapExpect';
 import {
   bootstrapTokenStep,
   lacksBootstrapToken,
-} from '../../../../assess/consul/helmChart';
-import { outsideJoins } from '../../../../assess/consul/joinTargets';
-import { keepsRaftData } from '../../../../assess/consul/keepsData';
-import { serverContainer } from '../../../../assess/contextQueries';
-import { isReady, restartsAfterExit } from '../../../../assess/identityState';
-import { locateData } from '../../../../assess/volumes/dataLocation';
-import { listNames } from '../../../../lib/format';
-import {
-  execCommand,
-  patchSpecCommand,
-  shellCommand,
-} from '../../../../lib/shell';
-import { Evidence } from '../../../../model';
+} from '../../../../status/consul/helmChart';
+import { outsideJoins } from '../../../../status/consul/joinTargets';
+import { keepsRaftData } from '../../../../status/consul/keepsData';
+import { serverContainer } from '../../../../status/contextQueries';
+import { isReady, restartsAfterExit } from '../../../../status/identityState';
+import { locateData } from '../../../../status/volumes/dataLocation';
 import { showStatefulSetCommand } from '../../../facts/commands';
-import { RECOVERY_GUIDE_URL } from '../../../facts/recoveryGuide';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { Guard } from '../../../judge/prechecks/Guard';
 import { nextRevision } from '../../../judge/prechecks/startBlockers';

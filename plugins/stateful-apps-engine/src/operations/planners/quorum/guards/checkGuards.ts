@@ -1,8 +1,11 @@
-import { evidence } from '../../../../assess/checks/check';
-import { timeSince } from '../../../../assess/contextQueries';
-import { listNames } from '../../../../lib/format';
-import { execCommand, serverRequestCommand } from '../../../../lib/shell';
-import { GuardResult } from '../../../../model';
+import {
+  execCommand,
+  GuardResult,
+  listNames,
+  serverRequestCommand,
+} from '../../../../common';
+import { evidence } from '../../../../status/checks/check';
+import { timeSince } from '../../../../status/contextQueries';
 import { askToConfirm } from '../../../facts/fencing/lostHosts';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { lossSeenSince } from '../../../facts/serverState';

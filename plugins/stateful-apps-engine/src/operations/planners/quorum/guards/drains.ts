@@ -1,14 +1,12 @@
-import { IdentitySlot } from '../../../../assess/context';
+import { listNames, RepairRisk, shellCommand } from '../../../../common';
+import { IdentitySlot } from '../../../../status/context';
 import {
   canDelayKarpenter,
   DO_NOT_DISRUPT,
   drainUnder,
   NodeDrain,
-} from '../../../../assess/placement/nodeDrain';
-import { losesDataTo } from '../../../../assess/volumes/losesDataTo';
-import { listNames } from '../../../../lib/format';
-import { shellCommand } from '../../../../lib/shell';
-import { RepairRisk } from '../../../../model';
+} from '../../../../status/placement/nodeDrain';
+import { losesDataTo } from '../../../../status/volumes/losesDataTo';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { Guard } from '../../../judge/prechecks/Guard';
 import { createRisk } from '../../../judge/riskRules';

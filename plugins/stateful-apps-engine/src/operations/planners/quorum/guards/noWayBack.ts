@@ -1,17 +1,15 @@
-import { configurationFact } from '../../../../assess/consul/evidence';
-import { formerIdentity } from '../../../../assess/consul/formerServers';
-import { isReachable } from '../../../../assess/consul/keepsData';
+import { GuardResult, listNames, quote } from '../../../../common';
+import { configurationFact } from '../../../../status/consul/evidence';
+import { formerIdentity } from '../../../../status/consul/formerServers';
+import { isReachable } from '../../../../status/consul/keepsData';
 import {
   findLeftoverMembers,
   LeftoverMember,
-} from '../../../../assess/consul/leave';
-import { RosterEntry } from '../../../../assess/consul/RosterEntry';
-import { IdentitySlot } from '../../../../assess/context';
-import { remainingCopies } from '../../../../assess/volumes/deletionCost';
-import { rebindCommand } from '../../../../assess/volumes/explainClaim';
-import { listNames } from '../../../../lib/format';
-import { quote } from '../../../../lib/shell';
-import { GuardResult } from '../../../../model';
+} from '../../../../status/consul/leave';
+import { RosterEntry } from '../../../../status/consul/RosterEntry';
+import { IdentitySlot } from '../../../../status/context';
+import { remainingCopies } from '../../../../status/volumes/deletionCost';
+import { rebindCommand } from '../../../../status/volumes/explainClaim';
 import {
   discardDataCommand,
   emptyReplicasCommand,

@@ -1,11 +1,7 @@
-import {
-  bootstrapExpectPatch,
-  probeCountCommands,
-} from '../../../../advise/consul/serverCount';
-import { canCorrectExpect } from '../../../../assess/consul/bootstrapExpect';
-import { AssessContext } from '../../../../assess/context';
-import { shellCommand } from '../../../../lib/shell';
-import { RepairStep } from '../../../../model/repair';
+import { ConsulTraits, RepairStep, shellCommand } from '../../../../common';
+import { canCorrectExpect } from '../../../../status/consul/bootstrapExpect';
+import { AssessContext } from '../../../../status/context';
+import { changeArgument } from '../../../steps/writes/changeArgument';
 import { pauseSteps } from '../../shared/pacedRollout';
 import {
   isStrategyBorrowed,
@@ -61,4 +57,31 @@ export function correctExpect(context: AssessContext): {
       `If you deploy ${set.name} from manifests, set bootstrap-expect to ${replicas} there too. Otherwise the next deployment reverts it, and replaces every server.`,
     ],
   };
+}
+
+/**
+ * Patch operations that set `bootstrap-expect`. Empty if the value is not a
+ * separate argument.
+ */
+export function bootstrapExpectPatch(
+  consul: ConsulTraits,
+  servers: number,
+): object[] {
+  const argument = consul.bootstrapExpect;
+  if (!argument || !/\d+$/.test(argument.value)) return [];
+  const value = argument.value.replace(/\d+$/, String(servers));
+  return changeArgument(consul, argument, value);
+}
+
+/** Servers that start only after others are ready also have their number in the voter probe. */
+export function probeCountCommands({ set, inputs }: AssessContext): string[] {
+  const formsUnready =
+    set.podManagementPolicy === 'Parallel' &&
+    inputs.service?.publishNotReadyAddresses;
+  const edit = String.raw`s/(alive\\" -lt )[0-9]+/\1${set.replicas}/`;
+  return set.app.consul?.waitsForVote && !formsUnready
+    ? [
+        shellCommand`kubectl -n ${set.namespace} get statefulset ${set.name} -o json | sed -E ${edit} | kubectl replace -f -`,
+      ]
+    : [];
 }

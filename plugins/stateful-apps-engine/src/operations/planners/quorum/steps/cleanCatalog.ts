@@ -1,5 +1,10 @@
-import { quote, serverPath, shellCommand } from '../../../../lib/shell';
-import { RepairStep, StatefulSetFacts } from '../../../../model';
+import {
+  quote,
+  RepairStep,
+  serverPath,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../../common';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { usesAcls } from '../../../steps/aclPermissions';
 import { curlWithToken } from '../../shared/consulCommands';

@@ -1,9 +1,13 @@
-import { LABEL_HELD } from '../../../../annotations';
-import { RepairStep, ServiceFacts, StatefulSetFacts } from '../../../../model';
-import { AppInputs } from '../../../../model/inputs';
-import { RepairRun } from '../../../../model/repairRun';
+import {
+  AppInputs,
+  LABEL_HELD,
+  RepairRun,
+  RepairStep,
+  ServiceFacts,
+  StatefulSetFacts,
+  stepOf,
+} from '../../../../common';
 import { RepairFacts } from '../../../facts/RepairFacts';
-import { stepOf } from '../../../steps/progress';
 import { patchCommand, selectorPatch } from '../../../steps/writes/requests';
 
 /**

@@ -1,4 +1,4 @@
-import { AppInputs, ClientAgent, RepairStep } from '../../../../model';
+import { AppInputs, ClientAgent, RepairStep } from '../../../../common';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { consulCli, execWithToken } from '../../shared/consulCommands';
 

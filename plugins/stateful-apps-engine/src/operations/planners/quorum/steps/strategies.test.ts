@@ -1,9 +1,9 @@
-import { assessApp } from '../../../../assess/assessApp';
 import {
   AppInputs,
   ConsulMemberFacts,
   ContainerFacts,
-} from '../../../../model';
+} from '../../../../common';
+import { assessApp } from '../../../../status/assessApp';
 import {
   onClaims,
   onEmptyDir,

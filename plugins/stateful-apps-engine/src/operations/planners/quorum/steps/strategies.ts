@@ -1,6 +1,9 @@
-import { quote, shellCommand } from '../../../../lib/shell';
-import { RepairStep } from '../../../../model';
-import { StatefulSetFacts } from '../../../../model/facts';
+import {
+  quote,
+  RepairStep,
+  shellCommand,
+  StatefulSetFacts,
+} from '../../../../common';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { findUndersized, growClaimsSteps } from '../../shared/claimSizes';
 import {

@@ -2,9 +2,9 @@ import {
   createCommand,
   execCommand,
   quote,
+  RepairStep,
   shellCommand,
-} from '../../../../lib/shell';
-import { RepairStep } from '../../../../model';
+} from '../../../../common';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { usesAcls } from '../../../steps/aclPermissions';
 import { scratchPod } from '../../../steps/objects/scratchPods';

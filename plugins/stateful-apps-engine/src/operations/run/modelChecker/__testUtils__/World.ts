@@ -1,4 +1,4 @@
-import { RaftRecord, RepairRun } from '../../../../model';
+import { RaftRecord, RepairRun } from '../../../../common';
 
 /** The state of a host. A partitioned (`cut`) host keeps running. */
 export type Machine = 'up' | 'cut' | 'off';

@@ -1,4 +1,4 @@
-import { PodPin, RepairAction, ServerPin } from '../../../../model';
+import { PodPin, RepairAction, ServerPin } from '../../../../common';
 import { checkPointOfNoReturn } from './checkPointOfNoReturn';
 import { deletePod, replacePod, restartContainer, serverIn } from './events';
 import { entriesOf } from './logs';

@@ -1,4 +1,4 @@
-import { RepairApproval, RepairPlan } from '../../../../model';
+import { RepairApproval, RepairPlan } from '../../../../common';
 import { lastTermOf } from './logs';
 import { World } from './World';
 

@@ -1,4 +1,4 @@
-import { RepairMove, RepairRun } from '../../../../model';
+import { RepairMove, RepairRun } from '../../../../common';
 import { nextMove } from '../../../nextMove';
 import { whyNoConsent } from '../../../plan/consent';
 import { planRepair } from '../../../planRepair';

@@ -1,4 +1,4 @@
-import { RepairRun } from '../../../../model';
+import { RepairRun } from '../../../../common';
 import { Repair, World } from './World';
 
 const known = new Map<string, number>();

@@ -1,4 +1,4 @@
-import { RepairAction } from '../../../../model';
+import { RepairAction } from '../../../../common';
 import { bringBack, hang, lose, replacePod, serverIn } from './events';
 import { World } from './World';
 

@@ -1,7 +1,6 @@
 import { loadFixture } from '../../../../__fixtures__';
-import { ANNOTATION_MACHINES_OFF } from '../../../../annotations';
-import { aclError } from '../../../../members/consul/aclError';
 import {
+  ANNOTATION_MACHINES_OFF,
   AppInputs,
   ClaimFacts,
   ConsulMemberFacts,
@@ -9,7 +8,8 @@ import {
   NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
-} from '../../../../model';
+} from '../../../../common';
+import { aclError } from '../../../../probe/consul/aclError';
 import { serverIn } from './events';
 import { lastTermOf, lengthOf } from './logs';
 import { isReached } from './raft';

@@ -1,5 +1,5 @@
-import { nextRaftRecord } from '../../../../assess/consul/history/nextRaftRecord';
-import { ConsulProbe } from '../../../../model';
+import { ConsulProbe } from '../../../../common';
+import { nextRaftRecord } from '../../../../status/consul/history/nextRaftRecord';
 import { entriesOf } from './logs';
 import { observe } from './observe';
 import { World } from './World';

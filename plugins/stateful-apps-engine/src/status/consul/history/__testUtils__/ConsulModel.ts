@@ -1,6 +1,10 @@
 import { loadFixture } from '../../../../__fixtures__';
-import { ANNOTATION_ACCEPTED_LOSS } from '../../../../annotations';
-import { AppInputs, ConsulProbe, RaftRecord } from '../../../../model';
+import {
+  ANNOTATION_ACCEPTED_LOSS,
+  AppInputs,
+  ConsulProbe,
+  RaftRecord,
+} from '../../../../common';
 import { assessApp } from '../../../assessApp';
 import { nextRaftRecord } from '../nextRaftRecord';
 

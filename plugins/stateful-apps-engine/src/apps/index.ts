@@ -1,0 +1,2 @@
+export * from './podQueries';
+export * from './selectAppsForEntity';

@@ -1,0 +1,2 @@
+// The engine's one import of -common.
+export * from '@stateful-apps/backstage-plugin-common/internal';

@@ -1,0 +1,2 @@
+export * from './adminNotices';
+export * from './notices';

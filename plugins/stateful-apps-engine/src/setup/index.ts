@@ -1,0 +1,3 @@
+export * from './assessSetup';
+export * from './facts';
+export * from './planAccess';
