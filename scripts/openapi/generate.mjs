@@ -47,7 +47,7 @@ async function typesFile(spec) {
   return `// Generated from ${SPEC}.
 // Do not edit. Run \`yarn openapi:generate\`.
 /* eslint-disable */
-import type { SentAppView } from '../../assess/views/sentView';
+import type { SentAppView } from '../../views/sentView';
 import type * as model from '../../model';
 import type { Conforming, SentAppStreamMessage } from '../bodyTypes';
 

@@ -18,7 +18,7 @@ const readJson = file => JSON.parse(readFileSync(file, 'utf8'));
 function timelineReasonsOf(program) {
   return program
     .getSourceFiles()
-    .filter(({ fileName }) => fileName.includes('-common/src/timeline'))
+    .filter(({ fileName }) => fileName.includes('-engine/src/history'))
     .flatMap(({ text }) => text.match(/(?<=')[A-Z][A-Za-z]{5,}(?=')/g) ?? []);
 }
 

@@ -1,8 +1,8 @@
 // Generated from plugins/stateful-apps-backend/src/schema/generated/openapi.yaml.
 // Do not edit. Run `yarn openapi:generate`.
 /* eslint-disable */
-import type * as model from '../../model';
 import type { SentAppView } from '../../views/sentView';
+import type * as model from '../../model';
 import type { Conforming, SentAppStreamMessage } from '../bodyTypes';
 
 export interface paths {
@@ -3165,4 +3165,3 @@ export interface operations {
         };
     };
 }
-
