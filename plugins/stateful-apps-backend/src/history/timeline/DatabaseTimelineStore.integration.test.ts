@@ -176,7 +176,7 @@ describe.each(databases.eachSupportedId())('DatabaseTimelineStore, %p', id => {
 
   it('rolls its migrations back to an empty database', async () => {
     const { knex } = await create();
-    const directory = `${__dirname}/../../migrations`;
+    const directory = `${__dirname}/../../../migrations`;
     await knex.migrate.rollback({ directory }, true);
     expect(await knex.schema.hasTable('timeline_entries')).toBe(false);
     expect(await knex.schema.hasTable('timeline_marks')).toBe(false);
