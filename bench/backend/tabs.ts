@@ -1,7 +1,7 @@
 import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import {
-  ENTITY_APPS_POLL_MS,
   QUIET_LANES_POLL_MS,
+  SINGLE_APP_POLL_MS,
 } from '../../plugins/stateful-apps/src/live/pollIntervals';
 import { fetchText, refreshKubernetesTab, streamLines } from './clients';
 
@@ -69,7 +69,7 @@ export const openStatefulTab: OpenTab = async (base, { name, token }) => {
     getTrends(),
   ]);
   const polls = [
-    poll(listApp, ENTITY_APPS_POLL_MS),
+    poll(listApp, SINGLE_APP_POLL_MS),
     poll(getTrends, QUIET_LANES_POLL_MS),
   ];
   return async () => {

@@ -19,7 +19,8 @@ import { perMinute, TrafficRate } from './load';
 
 /** Spreads the polls of many viewers evenly over ten seconds. */
 const OPENING_GAP_MS = 100;
-const WARM_UP_MS = 20_000;
+/** Long enough for every poll to have run, so that compilation is not counted. */
+const WARM_UP_MS = 60_000;
 const CATALOG_TIMEOUT_MS = 180_000;
 
 type Kind = 'plain' | 'Consul';

@@ -3,7 +3,7 @@ import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 import { principalKey } from '../lib/http';
 
-/** Covers four of five polls, and is below the minute in which a stream loses access. */
+/** Covers two of three polls, and is below the minute in which a stream loses access. */
 const MAX_AGE_MS = 45_000;
 
 /**

@@ -7,8 +7,9 @@ import { listKnownApps } from '../../hooks/listKnownApps';
 import { LiveSource, sendTimeOf } from '../../live/LiveSource';
 import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
-import { ENTITY_APPS_POLL_MS } from '../../live/pollIntervals';
+import { SINGLE_APP_POLL_MS } from '../../live/pollIntervals';
 
+const POLL_MS = 10_000;
 /** Of several apps, only the open one has a stream. */
 const SEVERAL_POLL_MS = 3_000;
 
@@ -25,15 +26,21 @@ export function useEntityApps(entity: Entity): LiveState<AppListView> {
   return useSyncExternalStore(store.subscribe, store.getState);
 }
 
+function pollMsAfter({ items, problems, loading }: AppListView): number {
+  if (items.length > 1) return SEVERAL_POLL_MS;
+  const isSettled = items.length === 1 && !problems?.length && !loading;
+  return isSettled ? SINGLE_APP_POLL_MS : POLL_MS;
+}
+
 function entitySource(
   api: StatefulAppsApi,
   entityRef: string,
 ): LiveSource<AppListView, never> {
-  let pollMs = ENTITY_APPS_POLL_MS;
+  let pollMs = POLL_MS;
   return {
     load: async signal => {
       const data = await listKnownApps(api, { entityRef }, signal);
-      pollMs = data.items.length > 1 ? SEVERAL_POLL_MS : ENTITY_APPS_POLL_MS;
+      pollMs = pollMsAfter(data);
       return { data, revision: data.revision, ...sendTimeOf(data) };
     },
     get pollMs() {
