@@ -150,7 +150,8 @@ function viewerRows(
     ...rows,
     {
       ...row('lists and watches only', '1/min', 'objectRequests'),
-      goal: { ratioAtLeast: 9 * count, required: true },
+      // By the time of the Consul apps, renewed watches can be counted twice.
+      goal: { ratioAtLeast: 9 * count, required: kind === 'plain' },
     },
     { ...added('heap', 'MB', 'heap'), isUnlike: true },
   ];
