@@ -14,10 +14,7 @@ export interface Config {
       snapshots?: string;
     }>;
 
-    /**
-     * Settings per cluster. `name` is the cluster's name in the Kubernetes
-     * plugin.
-     */
+    /** Settings per cluster. `name` is the cluster's name in the Kubernetes plugin. */
     clusters?: Array<{
       name: string;
 
@@ -35,23 +32,14 @@ export interface Config {
         /** The cluster's name in the Kubernetes plugin. */
         name: string;
 
-        /**
-         * The only namespaces to watch, one by one. Exact names only. Default:
-         * all namespaces.
-         */
+        /** The only namespaces to watch, one by one. Exact names only. Default: all namespaces. */
         namespaces?: string[] | string;
       }>;
     };
 
-    /**
-     * Creating and deleting apps. The tokens are part of the gateway module's
-     * config.
-     */
+    /** Creating and deleting apps. The tokens are part of the gateway module's config. */
     create?: {
-      /**
-       * Enables creating and deleting apps. Requires
-       * `permission.enabled: true`. Default: `false`.
-       */
+      /** Enables creating and deleting apps. Requires `permission.enabled: true`. Default: `false`. */
       enabled?: boolean;
 
       /**
@@ -129,10 +117,7 @@ export interface Config {
        */
       backupKey?: string;
 
-      /**
-       * Limits the compressed backup of one server's data, in MiB. Default:
-       * `1024`.
-       */
+      /** Limits the compressed backup of one server's data, in MiB. Default: `1024`. */
       maxBackupMiB?: number;
 
       /**
@@ -294,10 +279,7 @@ export interface Config {
       };
     };
 
-    /**
-     * Notifies owners when their app gets worse. Requires Backstage's
-     * notifications plugin.
-     */
+    /** Notifies owners when their app gets worse. Requires Backstage's notifications plugin. */
     notifications?: {
       /** Enables notifications. Default: `true`. */
       enabled?: boolean;

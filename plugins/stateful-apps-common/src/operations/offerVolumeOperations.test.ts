@@ -1,6 +1,9 @@
 import { assessApp } from '@stateful-apps/engine/status';
-import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
-import { underSource } from '../../../stateful-apps-engine/src/__testUtils__/underSource';
+import {
+  FixtureName,
+  loadFixture,
+  underSource,
+} from '@stateful-apps/engine/testUtils';
 import { offerVolumeOperations } from './offerVolumeOperations';
 
 it.each<[FixtureName, string[]]>([

@@ -88,11 +88,12 @@ describe('the backup status', () => {
     ).toBeVisible();
   });
 
-  it('is on the fleet page', async () => {
-    show(<Fleet />, { state: 'overdue' });
-    expect(
-      await screen.findByText('Backup overdue; no backup yet'),
-    ).toBeVisible();
+  it('is on the fleet page, as the protection state', async () => {
+    const protection = { state: 'failing', reason: 'The backup is overdue.' };
+    server.use(...new FakeBackend([consulView(3, { protection })]).handlers);
+    renderWithBackend(<Fleet />);
+    const row = await screen.findByRole('row', { name: /consul/ });
+    expect(within(row).getByText('Failing')).toBeVisible();
   });
 });
 
