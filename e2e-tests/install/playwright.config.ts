@@ -10,5 +10,10 @@ export default defineConfig({
   workers: 2,
   projects: [{ name: 'install' }],
   reporter: [['list'], ['json']],
-  use: { ...base.use, baseURL: process.env.E2E_URL, screenshot: 'on' },
+  use: {
+    ...base.use,
+    baseURL: process.env.E2E_URL,
+    screenshot: 'on',
+    actionTimeout: 120_000,
+  },
 });

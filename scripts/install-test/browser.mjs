@@ -15,6 +15,8 @@ const STACK = join(cache, 'e2e', 'install');
 
 /** What docs/install.md adds besides the clusters, and the sample entities. */
 const CONFIG = {
+  // The guest of a new Backstage is in no group, so by default it could only view.
+  statefulApps: { access: 'policy' },
   kubernetes: { serviceLocatorMethod: { type: 'multiTenant' } },
   catalog: {
     providers: {
