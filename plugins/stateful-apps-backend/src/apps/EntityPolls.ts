@@ -9,7 +9,7 @@ const MAX_AGE_MS = 45_000;
 /**
  * Keeps an input of `GET /apps?entityRef=` between one user's polls, because
  * the requests to the policy and the catalog cost more than the list itself.
- * The apps are always read anew.
+ * The apps are never cached.
  */
 export class EntityPolls<Input> {
   readonly #kept = new Map<string, { since: number; input: Input }>();

@@ -27,7 +27,7 @@ import { SnapshotWriter } from './SnapshotWriter';
 const REREAD_MS = 60_000;
 /** A due set waits this long for a new replica's PVC or for a watch, before its run fails. */
 const SETTLING_MS = 10 * 60_000;
-/** The VolumeSnapshotClasses can be unreadable for good, so their list is awaited only this long. */
+/** The VolumeSnapshotClasses can be permanently unreadable, so their list is awaited only this long. */
 const CLASSES_MS = 30_000;
 
 /** A PVC without a snapshot waits only this long after the last set, which some storage requires. */

@@ -22,7 +22,7 @@ export function claimFilledFrom(
   );
 }
 
-/** Whether the watches that a schedule depends on are current. The PersistentVolumes can be unreadable for good. */
+/** Whether the watches that a schedule depends on are current. The PersistentVolumes can be permanently unreadable. */
 export function knowsSnapshots({
   snapshots,
   freshness,
