@@ -15,7 +15,7 @@ import { isGenerationObserved } from '../../status/identityState';
 import { createOperationCase } from '../facts/OperationCase';
 import { followsFromSteps, risksOf } from '../judge/risks/risks';
 import { roundsOf } from '../judge/Round';
-import { checkGivenUp } from '../planners/quorum/givenUpHosts';
+import { checkGivenUp, pendingDeletion } from '../planners/quorum/givenUpHosts';
 import { isPaced } from '../planners/shared/pacedRollout';
 import { planRepair } from '../planRepair';
 import { findChangedPin } from '../steps/pins';
@@ -167,7 +167,8 @@ export function checkPlanDrift(
   if (hasBegun && request.repair !== 'quorum') {
     return checkRemainingSteps(run, step, inputs);
   }
-  const wait = pendingTemplate(run, step, inputs);
+  const wait =
+    pendingTemplate(run, step, inputs) ?? pendingDeletion(run, inputs);
   if (wait) return { wait };
   const isCorrected =
     stepOf(run, 'change-set')?.startedAt &&

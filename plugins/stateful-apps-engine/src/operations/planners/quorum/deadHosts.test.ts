@@ -146,28 +146,40 @@ describe('a run that gives up hosts', () => {
     expect(nextMove(run, inputs)).toMatchObject({ state: 'stopped' });
   });
 
-  it('writes peers.json only once it sees the deletions', () => {
-    const inputs = dead();
-    const run = runOf(inputs, 2);
-    expect(nextMove(run, inputs)).toMatchObject({ move: 'wait', step: 2 });
-    // The history does not have the new, unscheduled pods yet.
-    const pods = inputs.pods.map(pod =>
-      pod.ordinal === 0
-        ? pod
-        : {
-            ...pod,
+  // Each kind has its own watch, so the deletions arrive in any order.
+  const views = ['old', 'new'].flatMap(pods =>
+    ['Bound', 'Terminating', 'gone'].flatMap(claims =>
+      ['present', 'gone'].map(volumes => ({ pods, claims, volumes })),
+    ),
+  );
+
+  it.each(views)(
+    'writes peers.json only once it sees the deletions: $pods pods, PVCs $claims, volumes $volumes',
+    view => {
+      const inputs = dead();
+      const run = runOf(inputs, 2);
+      // The history does not have the new, unscheduled pods yet.
+      for (const pod of inputs.pods.filter(it => it.ordinal !== 0))
+        if (view.pods === 'new')
+          Object.assign(pod, {
             uid: `next-${pod.uid}`,
-            phase: 'Pending' as const,
+            phase: 'Pending',
             nodeName: undefined,
             podIP: undefined,
-          },
-    );
-    const claims = inputs.claims.slice(0, 1);
-    expect(nextMove(run, { ...inputs, pods, claims })).toEqual({
-      move: 'do',
-      step: 2,
-    });
-  });
+          });
+      if (view.claims === 'Terminating')
+        for (const it of inputs.claims.slice(1))
+          it.deletionTimestamp = JUST_NOW;
+      if (view.claims === 'gone') inputs.claims = inputs.claims.slice(0, 1);
+      if (view.volumes === 'gone')
+        inputs.persistentVolumes = inputs.persistentVolumes.slice(0, 1);
+      const isSeen = view.pods === 'new' && view.claims !== 'Bound';
+      expect(nextMove(run, inputs)).toMatchObject({
+        move: isSeen ? 'do' : 'wait',
+        step: 2,
+      });
+    },
+  );
 
   it('reports the deletions if it is cancelled afterwards', () => {
     const inputs = dead();
