@@ -55,7 +55,7 @@ export class RepairDriver extends PracticeClusterStage {
   #deaths?: Set<string>;
   /** While set, the backend's database and repair gateway calls throw. */
   #isDead = false;
-  #turnMs = TURN_MS;
+  #silentPods: Array<string | undefined> = [];
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
   #consul?: JsonObject[];
@@ -228,21 +228,27 @@ export class RepairDriver extends PracticeClusterStage {
     }
     const end = this.now() + ms;
     while (this.now() < end) {
-      this.world.clock.advance(Math.min(this.#turnMs, end - this.now()));
+      this.world.clock.advance(Math.min(this.#turnMs(), end - this.now()));
       // Requests take real time.
       await new Promise(resolve => setTimeout(resolve, 2));
     }
   }
 
   /**
-   * Slows the clock while a step waits for a probe of a dead host. Its timeout
-   * runs on real time, and would otherwise outlast the step's dry run.
+   * Slows the clock until these pods of dead hosts are gone. Their probes time
+   * out in real time, which would otherwise outlast each dry run of a step.
    */
-  slowly<T>(task: () => Promise<T>): Promise<T> {
-    this.#turnMs = TURN_MS / 10;
-    return task().finally(() => {
-      this.#turnMs = TURN_MS;
-    });
+  slowDownUntilGone(pods: Array<{ metadata: { uid?: string } }>): void {
+    this.#silentPods = pods.map(it => it.metadata.uid);
+  }
+
+  #turnMs(): number {
+    const isSlow =
+      this.#silentPods.length > 0 &&
+      this.world.store
+        .list('pods', 'course')
+        .some(it => this.#silentPods.includes(it.metadata.uid));
+    return isSlow ? TURN_MS / 10 : TURN_MS;
   }
 
   /** Steps the clock until `found` returns a value. */
@@ -337,24 +343,28 @@ export class RepairDriver extends PracticeClusterStage {
 
   /** Approves the plan as soon as its prechecks pass. */
   async repair(request: RepairRequest = { repair: 'quorum' }): Promise<string> {
-    const plan = await this.until(
+    const { status, body } = await this.until(
       async () => {
-        const body = await this.#planOf(request);
-        return body.steps?.length > 0 ? body : undefined;
+        const plan = await this.#planOf(request);
+        if (!plan.steps?.length) return undefined;
+        const answer = await this.api('/repairs', {
+          request,
+          planId: plan.id,
+          expiresAt: plan.expiresAt,
+          name: this.set,
+          acceptsLoss: true,
+          acceptsStaleSurvivor: true,
+          acceptsRisks: plan.risks?.map(({ code }: { code: string }) => code),
+          reason: 'It has to be.',
+        });
+        // Probes of dead hosts time out in real time. On a busy host, the
+        // backend stops waiting for them, and asks the user to try again.
+        const isEarly = /still being queried/.test(answer.body.error?.message);
+        return isEarly ? undefined : answer;
       },
       undefined,
       PLAN_POLL_MS,
     );
-    const { status, body } = await this.api('/repairs', {
-      request,
-      planId: plan.id,
-      expiresAt: plan.expiresAt,
-      name: this.set,
-      acceptsLoss: true,
-      acceptsStaleSurvivor: true,
-      acceptsRisks: plan.risks?.map(({ code }: { code: string }) => code),
-      reason: 'It has to be.',
-    });
     if (status !== 202) throw new Error(JSON.stringify(body));
     this.statuses = new StatusWatch(this);
     this.statuses.follow(this.#urlOf('/events'));

@@ -20,8 +20,11 @@ export class StatusWatch extends StatusLog {
     if (!this.#reader || this.#reader.ended) this.#reader = new SseReader(url);
   }
 
-  notify({ payload: { topic, title } }: NotificationSendOptions): void {
-    if (topic === 'verdict') this.alerts.push({ at: this.stage.now(), title });
+  notify({ payload: { topic, title, scope } }: NotificationSendOptions): void {
+    // The administrators' digest follows the status, which is checked. On this
+    // fast clock, a digest from before the approval can arrive seconds after it.
+    if (topic === 'verdict' && !scope?.startsWith('unowned:'))
+      this.alerts.push({ at: this.stage.now(), title });
   }
 
   /** Lets the status settle, and checks everything that was recorded. */

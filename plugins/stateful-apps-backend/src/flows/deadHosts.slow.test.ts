@@ -47,6 +47,7 @@ describe('two of three hosts that are permanently off', () => {
       const { verdict } = (await stage.api('')).body;
       return verdict.reason === 'QuorumLost' || undefined;
     });
+    stage.slowDownUntilGone(lost);
     return nodes;
   }
 
@@ -60,14 +61,12 @@ describe('two of three hosts that are permanently off', () => {
   it('are given up with their node-local PVCs, and replaced', async () => {
     const nodes = await loseHosts();
     const id = await stage.repair();
-    const waiting = await stage.slowly(() =>
-      stage.until(async () => {
-        const { body } = await stage.api(`/repairs/${id}`);
-        const isWaiting =
-          body.state === 'running' && !/^Not a voter/.test(body.why);
-        return isWaiting ? undefined : body;
-      }),
-    );
+    const waiting = await stage.until(async () => {
+      const { body } = await stage.api(`/repairs/${id}`);
+      const isWaiting =
+        body.state === 'running' && !/^Not a voter/.test(body.why);
+      return isWaiting ? undefined : body;
+    });
     expect(waiting.why).toContain('Add 2 nodes: required pod anti-affinity');
     expect(waiting.plan.risks).toMatchObject([
       { code: 'HostDataGivenUp', isRequired: true },

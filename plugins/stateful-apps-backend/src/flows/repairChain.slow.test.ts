@@ -298,10 +298,11 @@ describe('a healthy app', () => {
     await stage.until(async () => (await find()).metadata.deletionTimestamp);
     const request = { repair: 'release-pod', ordinal: 2 } as const;
     await stage.confirmHostOff(request);
+    stage.slowDownUntilGone([held]);
     const id = await stage.repair(request);
     const isAnother = async () =>
       (await find())?.metadata.uid !== held.metadata.uid || undefined;
-    await stage.slowly(() => stage.until(isAnother));
+    await stage.until(isAnother);
     // Another host replaces the lost one.
     await stage.act({ kind: 'node', node, verb: 'start' });
     expect(told(await stage.ended(id))).toMatch(/^done/);
