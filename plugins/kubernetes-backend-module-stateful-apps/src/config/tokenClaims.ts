@@ -1,4 +1,3 @@
-import { decodeJwt } from 'jose';
 import { z } from 'zod';
 
 /** Seconds since the epoch, up to the year 9999. */
@@ -13,7 +12,9 @@ const claimsSchema = z.object({
 /** The claims of a JWT, unverified; none for any other token. */
 export function tokenClaims(token: string): z.infer<typeof claimsSchema> {
   try {
-    return claimsSchema.parse(decodeJwt(token));
+    // Backstage releases differ in their version of jose, so it would be installed twice.
+    const payload = Buffer.from(token.split('.')[1], 'base64url');
+    return claimsSchema.parse(JSON.parse(payload.toString()));
   } catch {
     return {};
   }
