@@ -55,7 +55,7 @@ export class RepairDriver extends PracticeClusterStage {
   #deaths?: Set<string>;
   /** While set, the backend's database and repair gateway calls throw. */
   #isDead = false;
-  #silentPods: Array<string | undefined> = [];
+  #isSlow = () => false;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
   #consul?: JsonObject[];
@@ -228,7 +228,8 @@ export class RepairDriver extends PracticeClusterStage {
     }
     const end = this.now() + ms;
     while (this.now() < end) {
-      this.world.clock.advance(Math.min(this.#turnMs(), end - this.now()));
+      const turnMs = this.#isSlow() ? TURN_MS / 10 : TURN_MS;
+      this.world.clock.advance(Math.min(turnMs, end - this.now()));
       // Requests take real time.
       await new Promise(resolve => setTimeout(resolve, 2));
     }
@@ -239,16 +240,10 @@ export class RepairDriver extends PracticeClusterStage {
    * out in real time, which would otherwise outlast each dry run of a step.
    */
   slowDownUntilGone(pods: Array<{ metadata: { uid?: string } }>): void {
-    this.#silentPods = pods.map(it => it.metadata.uid);
-  }
-
-  #turnMs(): number {
-    const isSlow =
-      this.#silentPods.length > 0 &&
-      this.world.store
-        .list('pods', 'course')
-        .some(it => this.#silentPods.includes(it.metadata.uid));
-    return isSlow ? TURN_MS / 10 : TURN_MS;
+    const uids = pods.map(it => it.metadata.uid);
+    const { store } = this.world;
+    this.#isSlow = () =>
+      store.list('pods', 'course').some(it => uids.includes(it.metadata.uid));
   }
 
   /** Steps the clock until `found` returns a value. */
