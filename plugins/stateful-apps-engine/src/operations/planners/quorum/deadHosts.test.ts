@@ -174,10 +174,10 @@ describe('a run that gives up hosts', () => {
       if (view.volumes === 'gone')
         inputs.persistentVolumes = inputs.persistentVolumes.slice(0, 1);
       const isSeen = view.pods === 'new' && view.claims !== 'Bound';
-      expect(nextMove(run, inputs)).toMatchObject({
-        move: isSeen ? 'do' : 'wait',
-        step: 2,
-      });
+      const waits = expect.objectContaining({ move: 'wait', step: 2 });
+      expect(nextMove(run, inputs)).toEqual(
+        isSeen ? { move: 'do', step: 2 } : waits,
+      );
     },
   );
 
