@@ -33,6 +33,7 @@ import {
 } from 'practice-cluster';
 import { testKey } from '../backups/repository/__testUtils__/keys';
 import { clockServiceRef } from '../lib/clock';
+import { approvalOf } from './approvalOf';
 import { openFileDatabase } from './openFileDatabase';
 import { startChain } from './startChain';
 import { StatusWatch } from './StatusWatch';
@@ -338,16 +339,10 @@ export class BackupDriver extends PracticeClusterStage {
       const query = new URLSearchParams(request);
       const { body: plan } = await this.api(`/repair-plan?${query}`);
       if (!(plan.steps?.length > 0)) return undefined;
-      const { status, body } = await this.api('/repairs', {
-        request,
-        planId: plan.id,
-        expiresAt: plan.expiresAt,
-        name: this.set,
-        acceptsLoss: true,
-        acceptsStaleSurvivor: true,
-        acceptsRisks: plan.risks?.map(({ code }: { code: string }) => code),
-        reason: 'A test.',
-      });
+      const { status, body } = await this.api(
+        '/repairs',
+        approvalOf(plan, { request, name: this.set, reason: 'A test.' }),
+      );
       return status === 202 && body;
     });
     const events = this.url('/events', { backend: this.backends.at(-1) });

@@ -21,6 +21,7 @@ import {
 import { RepairGatewayClient } from '../gateway/RepairGatewayClient';
 import { repairGatewayServiceRef } from '../gateway/serviceRefs';
 import { clockServiceRef } from '../lib/clock';
+import { approvalOf } from './approvalOf';
 import { openFileDatabase } from './openFileDatabase';
 import { OutputRecorder } from './OutputRecorder';
 import { BACKUP_KEY, startChain } from './startChain';
@@ -342,16 +343,14 @@ export class RepairDriver extends PracticeClusterStage {
       async () => {
         const plan = await this.#planOf(request);
         if (!plan.steps?.length) return undefined;
-        const answer = await this.api('/repairs', {
-          request,
-          planId: plan.id,
-          expiresAt: plan.expiresAt,
-          name: this.set,
-          acceptsLoss: true,
-          acceptsStaleSurvivor: true,
-          acceptsRisks: plan.risks?.map(({ code }: { code: string }) => code),
-          reason: 'It has to be.',
-        });
+        const answer = await this.api(
+          '/repairs',
+          approvalOf(plan, {
+            request,
+            name: this.set,
+            reason: 'It has to be.',
+          }),
+        );
         // Probes of dead hosts time out in real time. On a busy host, the
         // backend stops waiting for them, and asks the user to try again.
         const isEarly = /still being queried/.test(answer.body.error?.message);
