@@ -3,6 +3,7 @@ import {
   CoreV1Api,
   Exec,
   KubeConfig,
+  makeInformer,
   V1Status,
   Watch,
 } from '@kubernetes/client-node';
@@ -57,6 +58,43 @@ describe('@kubernetes/client-node', () => {
     cluster.createPod('web-0');
     await added;
     expect(seen).toEqual(['ADDED web-0', 'ADDED web-1']);
+  });
+
+  it('lists again after a watch expires, and resumes after a lost connection', async () => {
+    const core = config.makeApiClient(CoreV1Api);
+    let lists = 0;
+    const informer = makeInformer(
+      config,
+      '/api/v1/namespaces/course/pods',
+      async () => {
+        const list = await core.listNamespacedPod({ namespace: 'course' });
+        if (++lists === 1) {
+          cluster.createPod('web-0');
+          cluster.faults.forgetHistory();
+        }
+        return list;
+      },
+    );
+    const next = (event: any) =>
+      new Promise<any>(resolve => informer.on(event, resolve));
+
+    const afterExpiry = next('add');
+    await informer.start();
+    expect((await afterExpiry).metadata.name).toBe('web-0');
+    expect(lists).toBe(2);
+
+    const watched = next('add');
+    cluster.createPod('web-1');
+    await watched;
+    const lost = next('error');
+    cluster.faults.dropConnections();
+    await lost;
+    cluster.createPod('web-2');
+    const afterLoss = next('add');
+    await informer.start();
+    expect((await afterLoss).metadata.name).toBe('web-2');
+    expect(lists).toBe(2);
+    await informer.stop();
   });
 
   it('executes commands', async () => {

@@ -1,8 +1,9 @@
-import { X509Certificate } from 'crypto';
+import { generateKeyPairSync, X509Certificate } from 'crypto';
 import { once } from 'events';
 import { AddressInfo } from 'net';
 import tls from 'tls';
-import { createAuthority } from './authority';
+import released from './__fixtures__/issued-by-0.10.0.json';
+import { checkAuthority, createAuthority } from './authority';
 import { CertificatePair } from './keys';
 import { issueServerCertificate, renewalReason } from './serverCertificate';
 
@@ -164,6 +165,40 @@ describe('certificates', () => {
     const other = await createAuthority({ ...app, now: NOW });
     expect(
       await renewalReason({ ...asked, authority: other.certificate }),
+    ).toMatch(/another CA/);
+  });
+});
+
+describe('certificates that 0.10.0 issued', () => {
+  const now = Date.parse('2027-06-01');
+
+  it('are kept until their names change or their CA expires', async () => {
+    const asked = { ...released, names, crypto, now };
+    expect(await renewalReason(asked)).toBeUndefined();
+    expect(
+      await renewalReason({ ...asked, names: { ...names, ipAddresses: [] } }),
+    ).toMatch(/names/);
+    expect(checkAuthority(released.authority, now)).toEqual({});
+    expect(checkAuthority(released.authority, now + 3650 * DAY_MS)).toEqual({
+      problem: 'the CA expired at 2036-12-29T00:00:00.000Z',
+    });
+  });
+
+  it('are reissued with the name and the key ID of their CA', async () => {
+    // The fixture has no key, so another one signs.
+    const keys = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const privateKey = `${keys.privateKey.export({ type: 'pkcs8', format: 'pem' })}`;
+    const { certificate } = await issueServerCertificate({
+      ...app,
+      authority: { certificate: released.authority, privateKey },
+      names,
+      now,
+    });
+    const leaf = new X509Certificate(certificate);
+    expect(leaf.checkIssued(new X509Certificate(released.authority))).toBe(true);
+    expect(leaf.verify(keys.publicKey)).toBe(true);
+    expect(
+      await renewalReason({ ...released, certificate, names, crypto, now }),
     ).toMatch(/another CA/);
   });
 });
