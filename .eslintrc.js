@@ -184,7 +184,18 @@ module.exports = {
       // A test file covers all of its subject, so it may be longer.
       files: ['**/*.test.{ts,tsx}'],
       // Nothing imports a test, so it cannot be in a cycle.
-      rules: { 'max-lines': ['error', 500], 'import/no-cycle': 'off' },
+      rules: {
+        'max-lines': ['error', 500],
+        'import/no-cycle': 'off',
+        'no-restricted-syntax': [
+          'error',
+          {
+            selector:
+              "ExpressionStatement > CallExpression[callee.object.name='fc'][callee.property.name='assert']",
+            message: 'Await fc.assert, or its test cannot fail.',
+          },
+        ],
+      },
     },
     {
       files: ['**/*.tsx'],

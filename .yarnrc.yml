@@ -1,7 +1,13 @@
-# Nothing this project needs is compiled at install time: native parts come prebuilt inside npm packages.
+approvedGitRepositories:
+  - '**'
+
 enableScripts: false
+
 enableTelemetry: false
+
 nodeLinker: node-modules
+
 npmMinimalAgeGate: 3d
+
 npmPreapprovedPackages:
   - '@backstage/*'

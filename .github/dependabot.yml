@@ -4,7 +4,7 @@ updates:
     directory: /
     schedule:
       interval: weekly
-    # Raising a published range would give users a second copy of that package.
+    # Raising a published range can give users a second copy of that package.
     versioning-strategy: increase-if-necessary
     groups:
       minor-and-patch:
@@ -12,12 +12,8 @@ updates:
     # "Dependencies" in contributing/releasing.md explains how these are updated.
     ignore:
       - dependency-name: '@backstage/*'
-      - dependency-name: better-sqlite3
-      - dependency-name: '@yarnpkg/core'
-      - dependency-name: '@swc/core'
-      - dependency-name: '@rspack/core'
-      - dependency-name: rollup
-      - dependency-name: unrs-resolver
+      - dependency-name: '@types-22/node'
+        update-types: ['version-update:semver-major']
       - dependency-name: react
         update-types: ['version-update:semver-major']
       - dependency-name: react-dom

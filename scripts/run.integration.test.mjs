@@ -35,7 +35,7 @@ test('a Node.js that is far too old is one sentence on the screen, and a failure
   });
   assert.equal(
     stderr,
-    'Node.js 16.20.2 is too old: install Node.js 24 (or 22) and try again.\n',
+    'Node.js 16.20.2 is too old: install Node.js 26 and try again.\n',
   );
   assert.equal(status, 1);
 });

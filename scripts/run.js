@@ -5,7 +5,7 @@
 const version = process.versions.node;
 
 if (Number(version.split('.')[0]) < 18) {
-  const advice = 'install Node.js 24 (or 22) and try again.';
+  const advice = 'install Node.js 26 and try again.';
   process.stderr.write('Node.js ' + version + ' is too old: ' + advice + '\n');
   process.exitCode = 1;
 } else {

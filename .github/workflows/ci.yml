@@ -24,7 +24,7 @@ jobs:
         script: [test, 'test:slow']
     # Debian has the programs that the tests need. --init reaps the tests' orphans.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5

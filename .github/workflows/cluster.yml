@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: ./.github/actions/cache-yarn
       - name: Raise the inotify limits, which four nodes can exhaust
         run: sudo sysctl fs.inotify.max_user_watches=524288 fs.inotify.max_user_instances=512

@@ -21,7 +21,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: ./.github/actions/cache-yarn
       - run: npm run test:install -- --newest
       - name: Keep the screenshots

@@ -18,7 +18,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Check that the tag matches every package's version
         run: |
           for manifest in package.json plugins/*/package.json; do

@@ -44,16 +44,18 @@ const fileCache = name =>
       ];
 
 /** The native compiler is called by path, because `tsc` is TypeScript 5. */
-const checkTypes = () =>
-  runTool([
-    process.execPath,
-    'node_modules/@typescript/native/bin/tsc',
-    '--project',
-    'tsconfig.check.json',
-    // Each checker has its own copy of the types.
-    '--checkers',
-    '2',
-  ]);
+const checkTypes = inTurn(
+  ...['tsconfig.check.json', 'scripts/tsconfig.json'].map(
+    project => () =>
+      runTool([
+        process.execPath,
+        'node_modules/@typescript/native/bin/tsc',
+        ...['--project', project],
+        // Each checker has its own copy of the types.
+        ...['--checkers', '2'],
+      ]),
+  ),
+);
 
 /** Tests have time limits, so the checks beside them take only spare CPU time. */
 const SPARE = { whenIdle: true };

@@ -1,6 +1,6 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { NONE } from '../checks/counts.mjs';
 import { runSteps } from '../checks/runSteps.mjs';
 import { installSteps } from '../install-test/steps.mjs';
@@ -11,9 +11,10 @@ import { chooseSteps, report } from './test.mjs';
 
 /** Installs the plugins in a new Backstage, and tests them there. */
 export default async function testInstall(args) {
-  const { keep, newest, ...chosen } = readOptions(args, {
+  const { keep, newest, node, ...chosen } = readOptions(args, {
     keep: { type: 'boolean' },
     newest: { type: 'boolean' },
+    node: { type: 'string' },
     only: { type: 'string' },
     skip: { type: 'string' },
   });
@@ -32,7 +33,10 @@ export default async function testInstall(args) {
     YARN_ENABLE_TELEMETRY: 'false',
     YARN_ENABLE_IMMUTABLE_INSTALLS: 'false',
   });
-  const steps = chooseSteps(installSteps(folder, { newest }), chosen);
+  const steps = chooseSteps(
+    installSteps(folder, { newest, node: node && resolve(node) }),
+    chosen,
+  );
   const results = await runSteps(steps, say);
   const skipped = { ...NONE, skipped: 1 };
   return report(

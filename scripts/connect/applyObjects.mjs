@@ -34,7 +34,9 @@ function diff(live, wanted) {
 /** The Secret's name and the ServiceAccount's UID that a token was issued for. */
 function originOf(token) {
   try {
-    const claims = JSON.parse(Buffer.from(token.split('.')[1], 'base64url'));
+    const claims = JSON.parse(
+      Buffer.from(token.split('.')[1], 'base64url').toString(),
+    );
     const claim = name => claims[`kubernetes.io/serviceaccount/${name}`];
     return { secret: claim('secret.name'), uid: claim('service-account.uid') };
   } catch {

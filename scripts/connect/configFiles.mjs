@@ -45,8 +45,8 @@ async function transform(path, value, substitutionFunc) {
   const parser = async () => ({ result: { value } });
   const options = { path, parser, substitutionFunc, watch: false };
   const source = FileConfigSource.create(options);
-  const { configs } = (await source.readConfigData().next()).value;
-  return configs[0].data.value;
+  const { value: read } = await source.readConfigData().next();
+  return read && read.configs[0].data.value;
 }
 
 /** Like `transform`, but keeps an unset variable as text, and a missing file affects only its key. */

@@ -24,7 +24,7 @@ export function loadGrants() {
       ...['--experimental-strip-types', '--no-warnings', '--eval'],
       'import(process.argv[1]).then(it => console.log(JSON.stringify(it.GRANTS)))',
       SOURCE.href,
-    ]),
+    ]).toString(),
   );
   return grants;
 }

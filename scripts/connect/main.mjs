@@ -47,6 +47,7 @@ function startStep({ cluster, backstage: { listed, lists } }) {
 For a deployment, see dist-packages/docs/production.md#deploy-the-config-and-the-secrets.`;
 }
 
+/** @returns {undefined} */
 function print(text) {
   process.stdout.write(`${text}\n`);
 }
@@ -157,6 +158,7 @@ const mergeStep = ({ manual }) =>
   Object.keys(manual).length > 0 &&
   `Config to merge by hand:\n\n${toYaml(manual).trimEnd()}`;
 
+/** @returns {undefined} */
 function printYaml({ manifests, split, notes }) {
   const closing =
     'Nothing was changed. Add --write to save the files, or --apply to also apply them.';

@@ -67,6 +67,7 @@ const text = { type: 'string' };
 const list = { type: 'string', multiple: true };
 const flag = { type: 'boolean' };
 
+/** @type {Record<string, any>} */
 const OPTIONS = {
   context: text,
   kubeconfig: text,
@@ -104,6 +105,7 @@ const OPTIONS = {
 
 function parse(args) {
   try {
+    /** @type {{ values: Record<string, any>, tokens?: any[] }} */
     const { values, tokens } = parseArgs({
       args,
       options: OPTIONS,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { setEntries } from '../install/edits.mjs';
 import { readJson } from '../install/system.mjs';
 import { startChild, stopChild } from '../lib/children.mjs';
@@ -39,8 +39,18 @@ async function createApp(folder, flags) {
 
 /** A Backstage from the newest create-app, as a user has it. */
 export class Backstage {
-  /** @param newest - whether to use the newest release of each Backstage package, which can be ahead of create-app. */
-  constructor(folder, newest) {
+  /**
+   * @param {string} folder
+   * @param {object} options
+   * @param {boolean} [options.newest] - Uses the newest release of each Backstage package, which can be ahead of create-app.
+   * @param {string} [options.node] - The path of the user's Node.js.
+   */
+  constructor(folder, { newest, node = process.execPath }) {
+    this.node = node;
+    this.env = {
+      ...process.env,
+      PATH: [dirname(node), process.env.PATH].join(delimiter),
+    };
     this.newest = newest;
     this.folder = folder;
   }
@@ -98,7 +108,7 @@ export class Backstage {
 
   /** Runs a program in the repository, and returns its output. */
   async run(command, ...args) {
-    const options = { cwd: this.folder, quiet: true };
+    const options = { cwd: this.folder, env: this.env, quiet: true };
     const { code, output } = await run(command, args, options);
     if (code === 0) return output;
     process.stdout.write(output);
@@ -127,7 +137,7 @@ export class Backstage {
     const backend = startChild(
       'yarn',
       ['workspace', 'backend', 'start', ...config.map(f => `--config=${f}`)],
-      { cwd: this.folder },
+      { cwd: this.folder, env: this.env },
     );
     // `start` keeps running after a failed startup, to wait for a code change.
     const failed = new AbortController();

@@ -18,8 +18,9 @@ const COMMON = '@stateful-apps/backstage-plugin-common';
 const EDITED = 'templates/consul-cluster/template.yaml';
 const UNEDITED = 'templates/repair-consul-cluster/template.yaml';
 
-/** age-encryption requires version 2, and Backstage has version 1. */
-const UNAVOIDABLE = ['@noble/hashes'];
+/** What a plugin shares with its host. A second copy has its own state, or its own types. */
+const SHARED =
+  /^(@(backstage|material-ui|aws-sdk)\/.*|react(-dom|-router|-router-dom)?|express|knex|zod)$/;
 
 /**
  * Commits the working tree to a new repository, and returns its Git URL. The
@@ -42,10 +43,10 @@ async function publish(backstage, folder) {
   return `git+${pathToFileURL(folder)}#tested`;
 }
 
-/** Each package that gained a version, although `before` already had one. */
+/** Each shared package that gained a version, although `before` already had one. */
 function findDuplicates(before, after) {
   return [...after]
-    .filter(([name]) => !UNAVOIDABLE.includes(name))
+    .filter(([name]) => SHARED.test(name))
     .filter(
       ([name, { length }]) => length > (before.get(name)?.length ?? length),
     )
@@ -83,7 +84,7 @@ async function startConnected(backstage, folder) {
   const kubeconfig = join(folder, 'empty.kubeconfig');
   writeFileSync(kubeconfig, '');
   const printed = execFileSync(
-    process.execPath,
+    backstage.node,
     [
       ...['dist-packages/connect.mjs', `--kubeconfig=${kubeconfig}`],
       ...['--context=prod', '--namespaces=course'],
@@ -134,7 +135,7 @@ async function upgradeFromPack(backstage, folder) {
   await backstage.useOldFrontend();
 
   const installer = join(packed, 'install.mjs');
-  const output = await backstage.run(process.execPath, installer, '--yes');
+  const output = await backstage.run(backstage.node, installer, '--yes');
 
   assert.equal(backstage.read(`node_modules/${COMMON}/marker`), 'upgraded');
   assert.equal(backstage.read('packages/backend/src/index.ts'), index);
@@ -166,8 +167,8 @@ function addPrintedLines(backstage, output) {
 }
 
 /** The steps of `npm run test:install`, which work in the empty `folder`. */
-export function installSteps(folder, { newest } = {}) {
-  const backstage = new Backstage(join(folder, 'backstage'), newest);
+export function installSteps(folder, { newest, node } = {}) {
+  const backstage = new Backstage(join(folder, 'backstage'), { newest, node });
   const build = () => backstage.yarn('workspace', 'app', 'build');
   let lockedBefore;
   const check = (name, needs, execute) => ({
@@ -207,7 +208,7 @@ export function installSteps(folder, { newest } = {}) {
     check('from-git', 'create-app', async () => {
       const url = await publish(backstage, join(folder, 'plugins.git'));
       const installer = join(root, 'scripts', 'install.mjs');
-      await backstage.run(process.execPath, installer, url, '--yes');
+      await backstage.run(backstage.node, installer, url, '--yes');
     }),
     check('duplicates', 'from-git', () => {
       const locked = backstage.lockedVersions();

@@ -230,7 +230,7 @@ async function connect(backstage, { url, kubeconfig, tokens }, folder) {
   plain.clusters[0].cluster.server = url;
   writeFileSync(join(folder, 'plain'), stringify(plain));
   const output = await backstage.run(
-    process.execPath,
+    backstage.node,
     ...['dist-packages/connect.mjs', `--kubeconfig=${join(folder, 'plain')}`],
     ...['--admin-groups=platform', '--read-all', '--namespaces=course'],
     ...[

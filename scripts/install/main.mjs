@@ -23,6 +23,7 @@ the current directory. Shows the changes first, and asks for confirmation.
 const NO_TERMINAL =
   'Nothing was changed: there is no terminal to confirm on. Add --yes to apply the changes, or --dry-run to only show them.';
 
+/** @returns {undefined} */
 function print(text) {
   process.stdout.write(`${text}\n`);
 }

@@ -43,6 +43,9 @@ export function listFiles(folder) {
  * Runs a program in this terminal and returns whether it succeeded. A signal
  * stops only the program, so that the caller can still clean up. If `stdio`
  * pipes its errors, they are printed without the credentials of URLs.
+ *
+ * @param {string[]} words
+ * @param {import('node:child_process').SpawnOptions} [options]
  */
 export async function succeeds([command, ...args], options) {
   const child = spawn(command, args, { stdio: 'inherit', ...options });

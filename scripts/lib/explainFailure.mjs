@@ -16,21 +16,8 @@ function findPath(output) {
   return root;
 }
 
-/**
- * Yarn crashes if a response arrives while it retries the request
- * (yarnpkg/berry#7245).
- */
-export const YARN_CRASH = /^Error: The `onCancel` handler was attached/m;
-
 /** Error patterns, each with an explanation that takes the affected path. */
 const CAUSES = [
-  // Must be first: the crash prints a line of yarn's source that contains other
-  // error codes.
-  [
-    YARN_CRASH,
-    () =>
-      'yarn crashed while fetching them, which happens with a slow registry and some versions of Node.js; try again, with Node.js 24.19 if you use another version',
-  ],
   [
     /ENOSPC|no space left on device/i,
     path => `there is no space left on the disk that holds ${path}`,

@@ -11,10 +11,6 @@ for (const [output, expected] of [
     /cannot be reached/,
   ],
   [
-    "yarn.js:141\nif(e.code==='ENOTFOUND'||e.code==='EACCES')throw e\n\nError: The `onCancel` handler was attached after the promise settled.\n    at c (yarn.js:141:21119)\n\nNode.js v24.19.0",
-    /^yarn crashed .* Node\.js 24\.19/,
-  ],
-  [
     'YN0028: The lockfile would have been modified',
     /yarn\.lock does not match/,
   ],

@@ -9,16 +9,12 @@ const on = (node, platform = 'linux', arch = 'x64') => ({
 });
 
 for (const [node, fits] of [
-  ['18.20.8', false],
-  ['20.19.0', false],
-  ['22.11.0', false],
-  ['22.12.0', true],
-  ['22.22.1', true],
-  ['23.11.0', false],
-  ['24.0.0', true],
-  ['24.19.0', true],
-  ['24.20.0', false],
-  ['26.12.0', false],
+  ['22.22.1', false],
+  ['24.19.0', false],
+  ['25.9.0', false],
+  ['26.0.0', true],
+  ['26.15.1', true],
+  ['27.1.0', true],
 ]) {
   test(`Node.js ${node} ${fits ? 'is used' : 'is replaced'}`, () => {
     assert.equal(
@@ -36,6 +32,6 @@ test('each system gets its own Node.js, and one without any is told what to do',
   assert.throws(() => nodePackageFor(on('22.11.0', 'freebsd')), {
     name: 'Problem',
     message:
-      'Node.js 22.11.0 is not supported, and no other version can be fetched for freebsd on x64. Install Node.js 24.19.0 and try again.',
+      'Node.js 22.11.0 is not supported, and no other version can be fetched for freebsd on x64. Install Node.js 26 and try again.',
   });
 });

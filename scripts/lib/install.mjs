@@ -12,8 +12,9 @@ import { restoreManifest } from '../packing/restoreManifest.mjs';
 import { explainFailure } from './explainFailure.mjs';
 import { cache, root } from './paths.mjs';
 import { Problem } from './Problem.mjs';
+import { run } from './run.mjs';
 import { say } from './say.mjs';
-import { yarnInstall } from './yarnInstall.mjs';
+import { yarnSettings } from './yarnSettings.mjs';
 
 function manifests() {
   const files = ['package.json', 'yarn.lock', '.yarnrc.yml'];
@@ -53,7 +54,11 @@ export async function install() {
   if (installed) return;
   say('installing packages with yarn (one to three minutes the first time)');
   rmSync(mark, { force: true });
-  const { code, output } = await yarnInstall();
+  const { code, output } = await run('yarn', ['install', '--immutable'], {
+    cwd: root,
+    env: { ...process.env, ...(await yarnSettings()) },
+    quiet: true,
+  });
   if (code !== 0) {
     throw new Problem(
       `The packages could not be installed: ${explainFailure(output)}.`,

@@ -29,7 +29,7 @@ export async function npm(args) {
   } catch (error) {
     if (!isMissing(error)) throw error;
     throw new Problem(
-      'npm is not installed, or not on the PATH: install Node.js 24 with npm and try again.',
+      'npm is not installed, or not on the PATH: install Node.js 26 with npm and try again.',
       { cause: error },
     );
   }

@@ -22,10 +22,7 @@ export async function putYarnOnPath() {
   const bin = join(tools, 'bin');
   mkdirSync(bin, { recursive: true });
   const shim = join(bin, 'yarn');
-  writeFileSync(
-    shim,
-    `#!/bin/sh\nexec ${shellWord(process.execPath)} ${shellWord(yarn)} "$@"\n`,
-  );
+  writeFileSync(shim, `#!/bin/sh\nexec node ${shellWord(yarn)} "$@"\n`);
   chmodSync(shim, 0o755);
   process.env.PATH = [bin, dirname(process.execPath), process.env.PATH].join(
     delimiter,

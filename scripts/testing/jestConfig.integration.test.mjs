@@ -41,15 +41,21 @@ export function sign({ value }: Amount): number {
   return 1;
 }`,
   // Prints the work on the libraries that compileOnce leaves to Jest.
-  'Runtime.js': `const { default: Runtime } = require(${JSON.stringify(require.resolve('jest-runtime'))});
-for (const name of ['transformFile', 'createScriptFromCode']) {
-  const method = Runtime.prototype[name];
-  Runtime.prototype[name] = function (...values) {
-    const [, library] = /node_modules.(library|common).index/.exec(values.join()) ?? [];
-    if (library) console.log(name, library);
-    return method.apply(this, values);
-  };
+  'Runtime.js': `const jestRuntime = require.resolve(${JSON.stringify(require.resolve('jest-runtime'))});
+class Runtime extends require(jestRuntime).default {
+  constructor(...args) {
+    super(...args);
+    for (const [part, name] of [[this.transformCache, 'transform'], [this.executor, 'compile']]) {
+      const method = part[name];
+      part[name] = (...values) => {
+        const [, library] = /node_modules.(library|common).index/.exec(values.join()) ?? [];
+        if (library) console.log(name, library);
+        return method.apply(part, values);
+      };
+    }
+  }
 }
+require.cache[jestRuntime].exports = { default: Runtime };
 module.exports = require(process.env.RUNTIME).default ?? require(process.env.RUNTIME);`,
 };
 for (const [name, text] of Object.entries(FILES)) {
@@ -85,15 +91,15 @@ async function runJest(runtime, settings = {}) {
 
 test('Jest loads each module through the methods that compileOnce overrides', async () => {
   const perFile = ['library', 'common'].flatMap(it => [
-    `transformFile ${it}`,
-    `createScriptFromCode ${it}`,
+    `transform ${it}`,
+    `compile ${it}`,
   ]);
   assert.deepEqual(await runJest('jest-runtime'), [...perFile, ...perFile]);
 });
 
 for (const runtime of ['./NodeRuntime', './BrowserRuntime']) {
   test(`${runtime} transforms an ES module once and CommonJS never, and compiles both itself`, async () => {
-    assert.deepEqual(await runJest(runtime), ['transformFile library']);
+    assert.deepEqual(await runJest(runtime), ['transform library']);
   });
 }
 

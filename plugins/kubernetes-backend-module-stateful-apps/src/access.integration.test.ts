@@ -1,5 +1,5 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { GatewayHarness } from './__testUtils__/GatewayHarness';
 
 jest.setTimeout(60_000);
@@ -115,7 +115,7 @@ describe('gateway access', () => {
         .filter(text => text !== '' && !/^[a-z0-9.-]+$/.test(text)),
     );
     await fc.assert(
-      fc.asyncProperty(hostile, async text => {
+      fc.property(hostile, async text => {
         const segment = encodeURIComponent(Buffer.from(text).toString());
         for (const path of [
           `/clusters/one/resources/${segment}`,

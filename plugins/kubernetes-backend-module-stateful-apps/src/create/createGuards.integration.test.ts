@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { mockCredentials } from '@backstage/backend-test-utils';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
 import { GatewayHarness } from '../__testUtils__/GatewayHarness';
 import { startStack } from '../__testUtils__/startStack';
@@ -219,7 +219,7 @@ describe('the create routes refuse', () => {
         .filter(text => text !== '' && !/^[\w.=,/-]+$/.test(text)),
     );
     await fc.assert(
-      fc.asyncProperty(hostile, async text => {
+      fc.property(hostile, async text => {
         const segment = encodeURIComponent(Buffer.from(text).toString());
         for (const [method, path] of [
           ['GET', web.replace('services', segment)],

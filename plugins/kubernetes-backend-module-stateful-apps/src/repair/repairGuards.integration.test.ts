@@ -1,5 +1,5 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RepairHarness } from '../__testUtils__/RepairHarness';
 import { startStack } from '../__testUtils__/startStack';
 
@@ -150,7 +150,7 @@ describe('the repair routes refuse', () => {
       .filter(text => !/^[\w.-]+$/.test(text))
       .map(encodeURIComponent);
     await fc.assert(
-      fc.asyncProperty(hostile, async text => {
+      fc.property(hostile, async text => {
         for (const path of [
           `${rig.root}/objects/pods/${text}`,
           `${rig.root}/objects/${text}/a`,

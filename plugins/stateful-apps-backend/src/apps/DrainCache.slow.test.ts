@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
@@ -120,10 +120,9 @@ it('reuses only drains that equal a fresh forecast', async () => {
   await plugin.ready('/apps/one/course/web');
   const api = request(plugin.url);
   const outcomes = new Set();
+  const changes = await fc.sample(anyChange, 400);
   try {
-    for (const [step, { apply, value }] of fc
-      .sample(anyChange, 400)
-      .entries()) {
+    for (const [step, { apply, value }] of changes.entries()) {
       await apply(value);
       // Too short for some changes to cause an assessment.
       await clock.advance(step % 2 ? 10 : 300);

@@ -3,7 +3,7 @@ import { Entity } from '@backstage/catalog-model';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { parseAppId } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import request from 'supertest';
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { describedPaths, expectDescribed } from '../__testUtils__/openApi';
@@ -308,7 +308,7 @@ describe('the API', () => {
       expect(body.error?.message ?? '').not.toMatch(/at .*\.ts/);
     }
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.string({ unit: 'grapheme-ascii', maxLength: 300 }),
         async text => {
           const part = encodeURIComponent(text);

@@ -117,61 +117,57 @@ describe.each<DataPlace>(['container', 'claim'])(
   'random faults on servers with their data in a %s',
   data => {
     it('report healthy if and only if every server has a leader', async () => {
-      const property = fc.asyncProperty(
-        steps,
-        fc.nat(1_000),
-        async (plan, seed) => {
-          // Hide the other apps on these nodes, to save their probes.
-          const stage = await PracticeDriver.start(seed, data, {
-            isAlone: true,
-          });
-          const health = new HealthWatch(LOOKS_MS);
-          const unfounded = new Unfounded(stage);
-          let last: Look | undefined;
-          try {
-            await runScenario(
-              {
-                name: 'any',
-                title: 'Anything',
-                data,
-                tells: [],
-                steps: [
-                  ...plan.flatMap(([deed, seconds]): Step[] => [
-                    deed,
-                    { do: 'watch', seconds },
-                  ]),
-                  ...mended,
-                  { do: 'watch', seconds: 180 },
-                ],
-              },
-              stage,
-              look => {
-                health.note(look);
-                unfounded.note(look);
-                last = look;
-              },
-            );
-          } finally {
-            await stage.stop();
-          }
-          expect(health.complaints).toEqual([]);
-          expect([...unfounded.told]).toEqual([]);
-          const servers = [...(last?.servers.values() ?? [])];
-          const isWhole =
-            servers.length === 3 &&
-            servers.every(
-              ({ leader, configuration, key }) =>
-                leader !== '' &&
-                key === 200 &&
-                configuration.match(/Suffrage:Voter/g)?.length === 3,
-            );
-          const says = last?.view?.verdict.reason;
-          expect({ says, isHealthy: says === 'Healthy' }).toEqual({
-            says,
-            isHealthy: isWhole,
-          });
-        },
-      );
+      const property = fc.property(steps, fc.nat(1_000), async (plan, seed) => {
+        // Hide the other apps on these nodes, to save their probes.
+        const stage = await PracticeDriver.start(seed, data, {
+          isAlone: true,
+        });
+        const health = new HealthWatch(LOOKS_MS);
+        const unfounded = new Unfounded(stage);
+        let last: Look | undefined;
+        try {
+          await runScenario(
+            {
+              name: 'any',
+              title: 'Anything',
+              data,
+              tells: [],
+              steps: [
+                ...plan.flatMap(([deed, seconds]): Step[] => [
+                  deed,
+                  { do: 'watch', seconds },
+                ]),
+                ...mended,
+                { do: 'watch', seconds: 180 },
+              ],
+            },
+            stage,
+            look => {
+              health.note(look);
+              unfounded.note(look);
+              last = look;
+            },
+          );
+        } finally {
+          await stage.stop();
+        }
+        expect(health.complaints).toEqual([]);
+        expect([...unfounded.told]).toEqual([]);
+        const servers = [...(last?.servers.values() ?? [])];
+        const isWhole =
+          servers.length === 3 &&
+          servers.every(
+            ({ leader, configuration, key }) =>
+              leader !== '' &&
+              key === 200 &&
+              configuration.match(/Suffrage:Voter/g)?.length === 3,
+          );
+        const says = last?.view?.verdict.reason;
+        expect({ says, isHealthy: says === 'Healthy' }).toEqual({
+          says,
+          isHealthy: isWhole,
+        });
+      });
       // Shrinking would exceed the test's timeout.
       await fc.assert(property, {
         numRuns: 12,

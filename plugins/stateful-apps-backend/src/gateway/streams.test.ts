@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readLines } from './streams';
 
 async function* chunksOf(bytes: Uint8Array, sizes: number[]) {
@@ -32,7 +32,7 @@ async function linesOf(
 describe('readLines', () => {
   it('gives the same lines however the bytes are cut, also within a character', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(
           fc.string({ unit: 'grapheme' }).map(s => s.replace(/\n/g, '')),
         ),

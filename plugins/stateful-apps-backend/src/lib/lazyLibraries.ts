@@ -7,6 +7,8 @@ export function loadAge(): typeof import('age-encryption') {
 }
 
 export function loadX509(): typeof import('@peculiar/x509') {
+  // The library's dependency injection fails without this polyfill.
+  require('reflect-metadata');
   return require('@peculiar/x509');
 }
 

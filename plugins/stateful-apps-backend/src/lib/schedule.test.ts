@@ -1,3 +1,4 @@
+import { runInThisContext } from 'node:vm';
 import { nextDueAt, parseSchedule } from './schedule';
 
 /** Evenings before the clocks change in New York and in Berlin. */
@@ -17,7 +18,7 @@ describe.each(['UTC', 'America/New_York', 'Europe/Berlin'])(
   'on a host in %s',
   zone => {
     // Jest gives a test a copy of process.env, which Date does not read.
-    const { env } = process.getBuiltinModule('node:process');
+    const { env } = runInThisContext('process');
     const original = env.TZ;
     beforeAll(() => {
       env.TZ = zone;

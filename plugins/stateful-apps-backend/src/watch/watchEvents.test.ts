@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseWatchEvent } from './watchEvents';
 
 describe('parseWatchEvent', () => {
-  it('turns any text into an event with a version or an error, and never throws', () => {
-    fc.assert(
+  it('turns any text into an event with a version or an error, and never throws', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseStatefulSetAnnotation } from './parseStatefulSetAnnotation';
 
 describe('parseStatefulSetAnnotation', () => {
@@ -72,8 +72,8 @@ describe('parseStatefulSetAnnotation', () => {
     ]);
   });
 
-  it('handles arbitrary input', () => {
-    fc.assert(
+  it('handles arbitrary input', async () => {
+    await fc.assert(
       fc.property(fc.string(), text => {
         const { refs, error } = parseStatefulSetAnnotation(text);
         expect((refs === undefined) !== (error === undefined)).toBe(true);

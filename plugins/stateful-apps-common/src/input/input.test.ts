@@ -2,7 +2,7 @@ import {
   explainMissingApps,
   selectAppsForEntity,
 } from '@stateful-apps/engine/apps';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseConsulInput } from '../create/input/parse';
 import { pointsBackAt } from '../entities/entityLink';
 import { findAnnotationErrors } from '../entities/readAnnotations';
@@ -42,8 +42,8 @@ describe('namespace lists', () => {
     expect(matchesNamespace([entry], namespace)).toBe(expected);
   });
 
-  it('matches no kube- namespace with any pattern', () => {
-    fc.assert(
+  it('matches no kube- namespace with any pattern', async () => {
+    await fc.assert(
       fc.property(fc.nat(11), fc.nat(11), (from, length) => {
         const name = 'kube-system';
         const pattern = `${name.slice(0, from)}*${name.slice(from + length)}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseQuantity } from './parseQuantity';
 
 describe('parseQuantity', () => {
@@ -62,8 +62,8 @@ describe('parseQuantity', () => {
     expect(parseQuantity(42)).toBe(42);
   });
 
-  it('never throws, and gives finite numbers only', () => {
-    fc.assert(
+  it('never throws, and gives finite numbers only', async () => {
+    await fc.assert(
       fc.property(fc.anything(), value => {
         const result = parseQuantity(value);
         expect(result === undefined || Number.isFinite(result)).toBe(true);

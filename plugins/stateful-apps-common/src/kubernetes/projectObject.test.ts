@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import controllerRevision from '../__fixtures__/objects/controllerrevision.json';
 import endpointSlice from '../__fixtures__/objects/endpointslice.json';
 import event from '../__fixtures__/objects/event.json';
@@ -408,8 +408,8 @@ describe('projectObject', () => {
           return raw;
         });
 
-    it.each(RESOURCE_NAMES)('%s are projected or refused', resource => {
-      fc.assert(
+    it.each(RESOURCE_NAMES)('%s are projected or refused', async resource => {
+      await fc.assert(
         fc.property(fc.oneof(fc.anything(), mangled(resource)), raw => {
           const facts = projectObject(resource, raw);
           if (facts === undefined) return;

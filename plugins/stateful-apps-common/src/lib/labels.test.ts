@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { matchesLabels, parseLabelSelector } from './labels';
 
 function matches(selector: string, labels: Record<string, string>): boolean {
@@ -59,8 +59,8 @@ describe('parseLabelSelector', () => {
     );
   });
 
-  it('handles arbitrary input', () => {
-    fc.assert(
+  it('handles arbitrary input', async () => {
+    await fc.assert(
       fc.property(fc.string(), text => {
         const { requirements, error } = parseLabelSelector(text);
         expect((requirements === undefined) !== (error === undefined)).toBe(

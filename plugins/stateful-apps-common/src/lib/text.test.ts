@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cleanText } from './text';
 
 const ESC = '\u001b';
@@ -23,8 +23,8 @@ describe('cleanText', () => {
     expect(cleanText('\u202e'.repeat(50), 20)).toHaveLength(20);
   });
 
-  it('returns clean text within the limit for any input', () => {
-    fc.assert(
+  it('returns clean text within the limit for any input', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 200 }),
         fc.integer({ min: 1, max: 60 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HEALTH_STATES } from './health';
 import {
   decodeIdentityStates,
@@ -37,7 +37,7 @@ describe('encodeIdentityStates', () => {
     expect(decodeIdentityStates(text)).toEqual(identities);
   });
 
-  it('round-trips every ordinal and state', () => {
+  it('round-trips every ordinal and state', async () => {
     const identities = fc
       .uniqueArray(
         fc.record({
@@ -47,7 +47,7 @@ describe('encodeIdentityStates', () => {
         { selector: ({ ordinal }) => ordinal },
       )
       .map(list => list.sort((a, b) => a.ordinal - b.ordinal));
-    fc.assert(
+    await fc.assert(
       fc.property(identities, list => {
         expect(decodeIdentityStates(encodeIdentityStates(list))).toEqual(list);
       }),

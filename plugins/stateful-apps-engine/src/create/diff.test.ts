@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'yaml';
 import { buildApp, buildSecret, parseConsulInput } from '../common';
 import { diffObject } from './diff';
@@ -108,7 +108,7 @@ describe('diffObject', () => {
     }
   });
 
-  it('handles huge and malformed objects', () => {
+  it('handles huge and malformed objects', async () => {
     const pages = (text: string) => ({
       kind: 'ConfigMap',
       data: {
@@ -118,7 +118,7 @@ describe('diffObject', () => {
     const diff = diffObject(pages('old'), pages('new'));
     expect(diff).toHaveLength(401);
     expect(diff.at(-1)).toMatch(/… and \d+ more lines$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), fc.anything(), (before, after) => {
         for (const line of diffObject(before, after)) {
           expect(line).toMatch(/^[-+ ]/);

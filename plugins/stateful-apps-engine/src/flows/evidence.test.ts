@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   annotated,
   chartApp,
@@ -70,8 +70,8 @@ describe('recognizing an image', () => {
   const someOrdinals = fc.subarray([0, 1, 2, 3, 4], { minLength: 1 });
   const RUNS = { numRuns: 8 };
 
-  it.each(images)('never hides a lost PVC of %s', image => {
-    fc.assert(
+  it.each(images)('never hides a lost PVC of %s', async image => {
+    await fc.assert(
       fc.property(
         shapes,
         someOrdinals,
@@ -101,8 +101,8 @@ describe('recognizing an image', () => {
     );
   });
 
-  it.each(images)('never promises more service for %s', image => {
-    fc.assert(
+  it.each(images)('never promises more service for %s', async image => {
+    await fc.assert(
       fc.property(shapes, someOrdinals, (shape, ordinals) => {
         const questions = [
           {
@@ -127,7 +127,7 @@ describe('recognizing an image', () => {
 
   it.each([...images, 'example/db'])(
     'promises no service for %s, whatever its arguments are',
-    image => {
+    async image => {
       const args = fc.array(
         fc.oneof(
           fc.constantFrom(
@@ -143,7 +143,7 @@ describe('recognizing an image', () => {
         ),
         { maxLength: 3 },
       );
-      fc.assert(
+      await fc.assert(
         fc.property(shapes, args, fc.nat(4), (shape, words, ordinal) => {
           const app = chartApp({
             ...shape,

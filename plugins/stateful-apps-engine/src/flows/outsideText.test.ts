@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   asSentence,
   checkAppName,
@@ -206,9 +206,9 @@ describe('parsers of outside text', () => {
 
   it.each(PARSERS.map(([name, parse, ...shapes]) => ({ name, parse, shapes })))(
     'do linear work on long, repetitive $name',
-    ({ parse, shapes }) => {
+    async ({ parse, shapes }) => {
       const starts = fc.constantFrom('', ...shapes.map(([start]) => start));
-      fc.assert(
+      await fc.assert(
         fc.property(fc.oneof(starts, tokens(0)), tokens(1), (...shape) => {
           expect(isLinear(parse, shape)).toBe(true);
         }),

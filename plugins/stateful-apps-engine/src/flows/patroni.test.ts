@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { budget, LABELS, refusalOf } from '../__testUtils__/chartApp';
 import { annotate, observe, patroniApp } from '../__testUtils__/patroniApp';
 import { projectPatroni } from '../common';
@@ -187,7 +187,7 @@ describe.each(['3', '4'])('Patroni %s', version => {
     );
   });
 
-  it('replaces the primary last, and only if the election cannot lose a write', () => {
+  it('replaces the primary last, and only if the election cannot lose a write', async () => {
     const replica = fc.constantFrom(
       'current',
       'current',
@@ -197,7 +197,7 @@ describe.each(['3', '4'])('Patroni %s', version => {
       'malformed',
       'cloning',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(replica, { minLength: 1, maxLength: 4 }),
         fc.nat(),

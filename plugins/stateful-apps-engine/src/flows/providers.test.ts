@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   annotated,
   chartApp,
@@ -209,8 +209,8 @@ describe('a provider', () => {
     { maxLength: 5 },
   );
 
-  it('removes no warning of lost data', () => {
-    fc.assert(
+  it('removes no warning of lost data', async () => {
+    await fc.assert(
       fc.property(anyApp, anyTarget, anyAnswers, (app, target, answers) => {
         expect(
           removedWarnings(app, withProvider(app, target, answers)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
 import {
   AppInputs,
@@ -393,7 +393,7 @@ describe('forecast', () => {
     });
   });
 
-  it('returns a consistent forecast for every app and scenario', () => {
+  it('returns a consistent forecast for every app and scenario', async () => {
     const ordinals = fc.array(fc.nat(5), { minLength: 1, maxLength: 6 });
     const node = fc.constantFrom('node-1', 'node-2', 'node-3', 'node-9');
     const question: fc.Arbitrary<ForecastQuestion> = fc.oneof(
@@ -408,7 +408,7 @@ describe('forecast', () => {
       const manifest = fixture.startsWith('web') ? 'nginx' : 'course-2';
       return isRecorded ? loadFixture(fixture) : given(fixture, manifest);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...FIXTURE_NAMES),
         fc.boolean(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
 import { budget, chartApp, PEERS } from '../__testUtils__/chartApp';
 import {
@@ -37,8 +37,8 @@ describe('a summary', () => {
     { minLength: 1 },
   );
 
-  it('is no milder than any part, and invents nothing', () => {
-    fc.assert(
+  it('is no milder than any part, and invents nothing', async () => {
+    await fc.assert(
       fc.property(impacts, parts => {
         const apps = parts.map((impact, index) => ({
           id: `one/shop/${index}`,
@@ -63,7 +63,7 @@ describe('a summary', () => {
     );
   });
 
-  it('of one app is no milder than its outcome', () => {
+  it('of one app is no milder than its outcome', async () => {
     const node = fc.constantFrom('node-1', 'node-2', 'node-3');
     const question = fc.oneof(
       fc.record({ type: fc.constant('drain-node' as const), node }),
@@ -71,7 +71,7 @@ describe('a summary', () => {
       fc.constant({ type: 'replace-nodes' as const }),
       fc.constant({ type: 'roll-out' as const }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...FIXTURE_NAMES), question, (name, ask) => {
         const answer = forecast(loadFixture(name), ask);
         expect(answer.impact).toBeDefined();

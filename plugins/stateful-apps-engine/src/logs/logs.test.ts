@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   ContainerFacts,
   insertLogEntries,
@@ -94,7 +94,7 @@ describe('releaseLogEntries', () => {
     expect(left).toHaveLength(1);
   });
 
-  it('loses nothing, repeats nothing, and keeps the order of each container, however late lines come', () => {
+  it('loses nothing, repeats nothing, and keeps the order of each container, however late lines come', async () => {
     const pods = fc.array(
       fc.record({
         steps: fc.array(fc.integer({ min: 0, max: 30 }), { maxLength: 20 }),
@@ -102,7 +102,7 @@ describe('releaseLogEntries', () => {
       }),
       { maxLength: 5 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(pods, fc.integer({ min: 1, max: 80 }), (all, tick) => {
         const HOLD = 250;
         const coming = all
@@ -143,9 +143,9 @@ describe('releaseLogEntries', () => {
 });
 
 describe('insertLogEntries', () => {
-  it('is a stable sort by time, wherever the new ones belong', () => {
+  it('is a stable sort by time, wherever the new ones belong', async () => {
     const times = fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(times, times, (known, added) => {
         const sorted = known
           .sort((a, b) => a - b)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseWebPage } from './web';
 
 describe('parseWebPage', () => {
@@ -60,8 +60,8 @@ describe('parseWebPage', () => {
     ]);
   });
 
-  it('handles arbitrary input', () => {
-    fc.assert(
+  it('handles arbitrary input', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 100, max: 599 }),
         fc.oneof(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { existsSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { gzipSync } from 'zlib';
@@ -222,8 +222,8 @@ describe('assessApp', () => {
   describe('unknown is never healthy', () => {
     const NEEDED: ResourceName[] = ['statefulsets', 'pods'];
 
-    it('for every state of every resource, alone and together', () => {
-      fc.assert(
+    it('for every state of every resource, alone and together', async () => {
+      await fc.assert(
         fc.property(
           fc.constantFrom(...FIXTURE_NAMES),
           fc.dictionary(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FIXTURE_NAMES, FixtureName, loadFixture } from '../__fixtures__';
 import {
   AppInputs,
@@ -200,8 +200,8 @@ describe('with partial data', () => {
     });
   });
 
-  it('an unhealthy app is never reported as healthy', () => {
-    fc.assert(
+  it('an unhealthy app is never reported as healthy', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...TROUBLED),
         fc.subarray(Object.keys(KNOWLEDGE)),

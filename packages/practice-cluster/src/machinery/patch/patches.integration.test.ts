@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonPatch } from './jsonPatch';
 import { mergePatch } from './mergePatch';
 import { strategicMergePatch } from './strategicMergePatch';
@@ -20,8 +20,8 @@ describe('mergePatch', () => {
     expect(({} as any).polluted).toBeUndefined();
   });
 
-  it('does nothing a second time', () => {
-    fc.assert(
+  it('does nothing a second time', async () => {
+    await fc.assert(
       fc.property(fc.object(), fc.object(), (target, patch) => {
         const once = mergePatch(target, patch);
         expect(mergePatch(once, patch)).toEqual(once);

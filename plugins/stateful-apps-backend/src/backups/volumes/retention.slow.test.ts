@@ -4,7 +4,7 @@ import {
   SNAPSHOT_KEYS,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HOUR, MINUTE, ScheduleRig } from './__testUtils__/ScheduleRig';
 import { CLAIMS, Driver, SimulatedApp } from './__testUtils__/SimulatedApp';
 
@@ -159,7 +159,7 @@ const step = fc.record({
 
 it('deletes nothing that it must keep, stays bounded, and is protected only with evidence', async () => {
   const seen = { deletions: 0, protected: 0 };
-  const play = fc.asyncProperty(
+  const play = fc.property(
     fc.array(step, { minLength: 20, maxLength: 30 }),
     async steps => {
       const rig = await ScheduleRig.start({

@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { consulData, consulSnapshot } from '../../__testUtils__/archives';
@@ -260,7 +260,7 @@ describe('a saved archive', () => {
   it('is refused wherever it is cut', async () => {
     const archive = await consulSnapshot();
     await fc.assert(
-      fc.asyncProperty(fc.nat(archive.length - 1), async end => {
+      fc.property(fc.nat(archive.length - 1), async end => {
         await expect(
           check(archive.subarray(0, end), 'snapshot'),
         ).rejects.toThrow();

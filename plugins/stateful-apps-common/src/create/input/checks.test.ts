@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { checkGitRef, checkGitRepository } from './checkGit';
 import {
@@ -197,9 +197,9 @@ describe('checks of inputs', () => {
     }
   });
 
-  it('accepts only names that fit pod names, labels and PVC names', () => {
+  it('accepts only names that fit pod names, labels and PVC names', async () => {
     const letters = fc.constantFrom(...'abcz019-._A/ '.split(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: letters, maxLength: 60 }), name => {
         if (checkAppName(name) !== undefined) return;
         const label = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
@@ -216,7 +216,7 @@ describe('checks of inputs', () => {
     );
   });
 
-  it('accepts only what the API server reads as a positive quantity', () => {
+  it('accepts only what the API server reads as a positive quantity', async () => {
     const unit = fc.constantFrom(
       '',
       'Ki',
@@ -232,7 +232,7 @@ describe('checks of inputs', () => {
       'e3',
       ' Gi',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: -5, max: 9999 }), unit, (count, suffix) => {
         const text = `${count}${suffix}`;
         const taken = bytes(text) === undefined;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DetectedApp } from '../../model';
 import { detectApp } from './detectApp';
 
@@ -254,8 +254,8 @@ describe('detectApp', () => {
     expect(app).toMatchObject({ kind: 'consul', data: { path: '/data#1' } });
   });
 
-  it('handles arbitrary input', () => {
-    fc.assert(
+  it('handles arbitrary input', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.anything(),

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkAppName } from '../../common';
 import { createCases } from './createCases';
 import { pairwise } from './pairwise';
 
 describe('pairwise', () => {
-  it('covers every pair of values with far fewer rows than all combinations', () => {
-    fc.assert(
+  it('covers every pair of values with far fewer rows than all combinations', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 4 }), {
           minLength: 2,

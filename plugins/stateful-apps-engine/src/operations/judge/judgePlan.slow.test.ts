@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SHARED_CHECKS, SharedCheck } from './judgePlan';
 import {
   APP_NAMES,
@@ -28,8 +28,11 @@ function checkProperty(checks: readonly SharedCheck[], examples = EXAMPLES) {
 }
 
 describe('a plan that can be approved', () => {
-  it('does no unnamed harm under random hazards', () => {
-    const { counterexample, errorInstance } = checkProperty(SHARED_CHECKS, []);
+  it('does no unnamed harm under random hazards', async () => {
+    const { counterexample, errorInstance } = await checkProperty(
+      SHARED_CHECKS,
+      [],
+    );
     expect({ counterexample, errorInstance }).toEqual({
       counterexample: null,
       errorInstance: null,
@@ -38,9 +41,9 @@ describe('a plan that can be approved', () => {
 
   it.each(SHARED_CHECKS)(
     'can do harm without the check $guard',
-    removed => {
+    async removed => {
       const others = SHARED_CHECKS.filter(check => check !== removed);
-      const { errorInstance } = checkProperty(others);
+      const { errorInstance } = await checkProperty(others);
       // An exception in the planner would fail the property too.
       expect(errorInstance).toHaveProperty('matcherResult');
     },

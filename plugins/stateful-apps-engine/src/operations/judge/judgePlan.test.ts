@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { budget, chartApp } from '../../__testUtils__/chartApp';
 import { planOperation } from '../plan/planOperation';
 import { findHarm } from './__testUtils__/findHarm';
@@ -24,7 +24,7 @@ describe('a plan that can be approved', () => {
   });
 });
 
-it('restarts every healthy app without a hazard, and asks for no consent', () => {
+it('restarts every healthy app without a hazard, and asks for no consent', async () => {
   const scratch = Object.entries({
     tmp: '/tmp',
     run: '/var/run/db',
@@ -56,7 +56,7 @@ it('restarts every healthy app without a hazard, and asks for no consent', () =>
     others: fc.subarray([budget({ maxUnavailable: 1 }, 1)]),
     nodeOf: fc.constantFrom(undefined, () => 0),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       shapes,
       fc.constantFrom('restart', 'restart-pod'),
@@ -71,9 +71,9 @@ it('restarts every healthy app without a hazard, and asks for no consent', () =>
   );
 });
 
-it('refuses a create request that does any harm', () => {
+it('refuses a create request that does any harm', async () => {
   let allowed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom('Consul on PVCs', 'nginx on PVCs'),
       fc.array(fc.tuple(fc.constantFrom(...HAZARD_NAMES), fc.nat(2)), {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
 import {
   AppInputs,
@@ -218,8 +218,8 @@ const anyBegun = fc.oneof(
 );
 
 describe('for any inputs and request', () => {
-  it('a plan has steps or a refusal, and saves before it destroys', () => {
-    fc.assert(
+  it('a plan has steps or a refusal, and saves before it destroys', async () => {
+    await fc.assert(
       fc.property(anyBase, anyChange, anyNumber, (base, change, number) => {
         const inputs = changed(base, change);
         const request = requestOf(base, number);
@@ -231,8 +231,8 @@ describe('for any inputs and request', () => {
     );
   });
 
-  it('a repair continues in order, or ends', () => {
-    fc.assert(
+  it('a repair continues in order, or ends', async () => {
+    await fc.assert(
       fc.property(
         anyBegun,
         anyChange,

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { budget, chartApp, PEERS } from '../../__testUtils__/chartApp';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
 import { deadEnds } from './__testUtils__/deadEnds';
 
 describe('a suggested plan passes, waits, or leads to one that does', () => {
-  it('with any loss of volumes and snapshots', () => {
+  it('with any loss of volumes and snapshots', async () => {
     const losses = {
       claim: (app, at) => app.claims.splice(at, 1),
       volume: (app, at) =>
@@ -20,7 +20,7 @@ describe('a suggested plan passes, waits, or leads to one that does', () => {
         app.pods = [];
       },
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom({}, PEERS),
         fc.constantFrom('Parallel', 'OrderedReady'),
@@ -44,8 +44,8 @@ describe('a suggested plan passes, waits, or leads to one that does', () => {
     );
   });
 
-  it('with any hazards', () => {
-    fc.assert(
+  it('with any hazards', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...Object.keys(APPS)),
         fc.array(

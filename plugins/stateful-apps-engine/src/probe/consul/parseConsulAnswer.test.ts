@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ConsulOperation } from '../../common';
@@ -363,8 +363,8 @@ describe('parseConsulAnswer', () => {
     ).toBe(expected);
   });
 
-  it.each(OPERATIONS)('%s handles arbitrary input', operation => {
-    fc.assert(
+  it.each(OPERATIONS)('%s handles arbitrary input', async operation => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 100, max: 599 }),
         fc.oneof(fc.string(), fc.json(), fc.uint8Array()),

@@ -1,6 +1,6 @@
 import { HEALTH_STATES } from '@stateful-apps/backstage-plugin-common';
 import { compareApps } from '@stateful-apps/backstage-plugin-common/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { appList } from '../../__testUtils__/appList';
 import { namedApp } from '../../__testUtils__/namedApp';
 import { applyFleetChanges } from './fleetData';
@@ -25,8 +25,8 @@ function listOf(statuses: object[]) {
   );
 }
 
-it('has the label of every app that needs attention, in the order of the rows, also after streamed changes', () => {
-  fc.assert(
+it('has the label of every app that needs attention, in the order of the rows, also after streamed changes', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(status, status)),
       fc.nat(2),

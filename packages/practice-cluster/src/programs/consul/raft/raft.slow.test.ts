@@ -115,8 +115,8 @@ const deeds = fc.array(
 );
 
 describe('a raft server', () => {
-  it('loses nothing that a quorum has acknowledged, whatever happens to how many', () => {
-    fc.assert(
+  it('loses nothing that a quorum has acknowledged, whatever happens to how many', async () => {
+    await fc.assert(
       fc.property(deeds, fc.constantFrom(3, 5), (plan, count) => {
         const servers = new Servers(count);
         servers.clock.advance(30_000);

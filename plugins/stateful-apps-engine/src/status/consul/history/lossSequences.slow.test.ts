@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ConsulModel, ModelOptions } from './__testUtils__/ConsulModel';
 
 const ordinal = fc.nat(2);
@@ -134,9 +134,9 @@ class Sequence {
 
 it.each(['random', 'pinned', 'none'] as const)(
   'reports the losses of any sequence (ID: %s)',
-  id => {
+  async id => {
     const steps = fc.array(step, { maxLength: 14, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.boolean(), steps, (hasFixedNodeIds, played) => {
         const sequence = new Sequence({ id, hasFixedNodeIds });
         for (const each of played) sequence.play(each);
