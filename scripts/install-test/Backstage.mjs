@@ -1,5 +1,11 @@
 import assert from 'node:assert/strict';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { setEntries } from '../install/edits.mjs';
 import { readJson } from '../install/system.mjs';
@@ -7,6 +13,7 @@ import { startChild, stopChild } from '../lib/children.mjs';
 import { npm } from '../lib/npm.mjs';
 import { root } from '../lib/paths.mjs';
 import { Problem } from '../lib/Problem.mjs';
+import { fetchYarn } from '../lib/putYarnOnPath.mjs';
 import { run } from '../lib/run.mjs';
 import { waitForAnswer } from '../lib/waitForAnswer.mjs';
 
@@ -65,6 +72,11 @@ export class Backstage {
   async create() {
     await createApp(this.folder, []);
     this.edit('package.json', text => setEntries(text, 'resolutions', PINS));
+    // The template's Yarn crashes on Node.js 24.20 and later, so such a user has updated it.
+    if (this.node === process.execPath) {
+      const [, path] = /^yarnPath: (.+)$/m.exec(this.read('.yarnrc.yml'));
+      copyFileSync(await fetchYarn(), join(this.folder, path));
+    }
     if (this.newest) await this.#bump('.', 'packages/app', 'packages/backend');
     await this.yarn('install', '--mode=update-lockfile');
   }
