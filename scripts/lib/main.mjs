@@ -28,6 +28,8 @@ async function execute([name, ...args]) {
   checkSpace();
   const node = await findNode();
   if (node !== process.execPath) return reRun(node);
+  // Backstage's TypeScript loader calls `module.register`, and each process would warn of it.
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --disable-warning=DEP0205`;
   await putYarnOnPath();
   await install();
   const { default: run } = await command.load();
