@@ -4,7 +4,6 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { KnownApps } from '../deletedApps/KnownApps';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';
-import { IncidentRecipients } from '../notifications/IncidentRecipients';
 import { ClaimRecords } from '../records/ClaimRecords';
 import { DatabaseHistoryStore } from '../records/DatabaseHistoryStore';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
@@ -24,6 +23,7 @@ const FORMATS = [
   { format: 4, tables: 20 },
   { format: 5, tables: 21 },
   { format: 6, tables: 24 },
+  { format: 7, tables: 25 },
 ];
 
 it.each(
@@ -121,7 +121,8 @@ it.each(databases.eachSupportedId())(
     const history = await new DatabaseHistoryStore(knex).load(cluster, uid);
     expect(history.memberRecord.lost).toMatchObject({ emptied: [0, 1, 2] });
 
-    const recipients = new IncidentRecipients(knex, new ManualClock());
-    expect(await recipients.of('incident')).toEqual(['group:default/shop']);
+    expect(await knex('incident_recipients').pluck('recipient')).toEqual([
+      'group:default/shop',
+    ]);
   },
 );
