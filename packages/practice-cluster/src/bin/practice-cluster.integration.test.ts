@@ -23,6 +23,8 @@ describe('practice-cluster', () => {
     const child = spawn(
       process.execPath,
       [
+        // The transform calls the deprecated `module.register`.
+        '--disable-warning=DEP0205',
         '--require',
         TRANSFORM,
         join(__dirname, 'practice-cluster.ts'),

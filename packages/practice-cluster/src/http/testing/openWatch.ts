@@ -14,7 +14,8 @@ export async function openWatch(
     },
     signal: leave.signal,
   });
-  const lines = readLines(response.body!);
+  // `fetch` cancels an unlocked body once its response is garbage collected.
+  const lines = readLines(response.body!.pipeThrough(new TextDecoderStream()));
   return {
     status: response.status,
     /** The next event; `undefined` when the watch has ended. */
@@ -31,11 +32,10 @@ export async function openWatch(
   };
 }
 
-async function* readLines(body: ReadableStream<Uint8Array>) {
-  const decoder = new TextDecoder();
+async function* readLines(body: ReadableStream<string>) {
   let rest = '';
   for await (const chunk of body as any) {
-    rest += decoder.decode(chunk, { stream: true });
+    rest += chunk;
     const lines = rest.split('\n');
     rest = lines.pop()!;
     yield* lines;

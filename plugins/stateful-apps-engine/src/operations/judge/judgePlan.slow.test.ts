@@ -8,7 +8,7 @@ import {
 } from './__testUtils__/situations';
 
 function checkProperty(checks: readonly SharedCheck[], examples = EXAMPLES) {
-  return fc.check(
+  return fc.assert(
     fc.property(
       fc.constantFrom(...APP_NAMES),
       fc.array(fc.tuple(fc.constantFrom(...HAZARD_NAMES), fc.nat(2)), {
@@ -29,23 +29,17 @@ function checkProperty(checks: readonly SharedCheck[], examples = EXAMPLES) {
 
 describe('a plan that can be approved', () => {
   it('does no unnamed harm under random hazards', async () => {
-    const { counterexample, errorInstance } = await checkProperty(
-      SHARED_CHECKS,
-      [],
-    );
-    expect({ counterexample, errorInstance }).toEqual({
-      counterexample: null,
-      errorInstance: null,
-    });
+    await checkProperty(SHARED_CHECKS, []);
   }, 60_000);
 
   it.each(SHARED_CHECKS)(
     'can do harm without the check $guard',
     async removed => {
       const others = SHARED_CHECKS.filter(check => check !== removed);
-      const { errorInstance } = await checkProperty(others);
       // An exception in the planner would fail the property too.
-      expect(errorInstance).toHaveProperty('matcherResult');
+      await expect(checkProperty(others)).rejects.toHaveProperty(
+        'cause.matcherResult',
+      );
     },
     60_000,
   );
