@@ -8,6 +8,7 @@ export const SNAPSHOT_CLASS: RecordedObject = {
   apiVersion: SNAPSHOT_API,
   metadata: {
     name: 'standard',
+    annotations: { 'stateful-apps.io/copy-location': 'storage' },
     uid: '00000000-0000-4000-8000-000000000000',
     resourceVersion: '1',
     creationTimestamp: '2026-01-01T00:00:00Z',

@@ -279,6 +279,18 @@ export interface Config {
       };
     };
 
+    /** What the state Protected promises. */
+    protection?: {
+      /** The losses that an app's copies must survive, of `pvc`, `node`, `namespace` and `cluster`. Default: `[pvc, node]`. */
+      mustSurvive?: string[] | string;
+    };
+
+    /**
+     * The earlier `backend.baseUrl` of a Backstage that has moved here. A database
+     * from another address prunes no backup or snapshot until this names it. Default: none.
+     */
+    adoptDatabaseOf?: string;
+
     /** Notifies owners when their app gets worse. Requires Backstage's notifications plugin. */
     notifications?: {
       /** Enables notifications. Default: `true`. */

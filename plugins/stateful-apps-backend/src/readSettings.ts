@@ -1,6 +1,10 @@
 import { Config } from '@backstage/config';
 import { configuredClusters } from '@stateful-apps/backstage-plugin-common/internal';
-import { readBackupSettings, readIntendedBackups } from './backups/settings';
+import {
+  readBackupSettings,
+  readIntendedBackups,
+  readMustSurvive,
+} from './backups/settings';
 import { readSnapshotSettings } from './backups/volumes/settings';
 import { PluginContext } from './context/createContext';
 import { readCreateSettings } from './create/settings';
@@ -31,6 +35,7 @@ export async function readSettings(context: PluginContext, rawConfig: Config) {
     repairSettings,
     snapshotSettings,
     createSettings,
+    mustSurvive: readMustSurvive(config),
     missesBackups: boundary.summaryOf('backup')
       ? readIntendedBackups(rawConfig)
       : undefined,

@@ -10,6 +10,7 @@ import { createAccessRouter } from './auth/router';
 import { createBackups } from './backups/createBackups';
 import { createBackupRouter } from './backups/router';
 import { BackupRuns } from './backups/runs/BackupRuns';
+import { RepairActivity } from './backups/runs/RepairActivity';
 import { createContext, Startup } from './context/createContext';
 import { Dependencies } from './context/dependencies';
 import { createCreationService } from './create/createCreationService';
@@ -21,7 +22,10 @@ import { startDeletedApps } from './deletedApps/startDeletedApps';
 import { createTrendsRouter } from './history/trends/router';
 import { TrendsService } from './history/trends/TrendsService';
 import { explainOutage } from './lib/database/explainOutage';
-import { createNotifications } from './notifications/createNotifications';
+import {
+  createAlerts,
+  startNotifications,
+} from './notifications/createNotifications';
 import { startRepairs } from './operations/startRepairs';
 import { withVolumeFacts } from './operations/volumes/withVolumeFacts';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
@@ -61,11 +65,16 @@ export async function start(
   const { core, runStatus, statuses, recorder, metrics } = started;
 
   // Features that work in the background.
-  const notifications = createNotifications(core);
+  const activities = new RepairActivity(core.knex);
+  const alerts = createAlerts({
+    ...core,
+    reportOf: record => statuses.reportOf(record),
+    wasTurnedOff: record => activities.hasTurnedOffSchedule(record),
+  });
   const { gateway, fleet } = core;
   const backups = await createBackups({
     ...core,
-    ...notifications.parts,
+    alerts,
     ...settings,
     settings: backupSettings,
     statuses,
@@ -85,15 +94,15 @@ export async function start(
   const deletions = await retry.run(() =>
     startDeletedApps({
       ...core,
-      ...notifications.parts,
+      alerts,
       backups: backups.storage?.repository,
     }),
   );
   teardown.add(deletions.stop);
-  const features = [started, deletions, notifications, repairs, backups];
-  const memories = features.flatMap<Prunable>(it => it.memories);
+  const features = [started, deletions, repairs, backups];
+  const memories = [...features.flatMap<Prunable>(it => it.memories), alerts];
   await retry.run(() => scheduleRetention({ ...context, memories }));
-  await notifications.start();
+  await startNotifications(core, alerts);
   recorder.start(core.clusters);
 
   // Services.
@@ -110,6 +119,7 @@ export async function start(
     ...settings,
     faults: boundary.faults,
     storage: backups.storage,
+    whyNotOwner: backups.whyNotOwner,
     recoveryChecks: repairs.recoveryChecks,
   });
   const shutdown = new AbortController();

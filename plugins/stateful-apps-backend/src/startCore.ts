@@ -30,6 +30,7 @@ export async function startCore(
   const statuses = new BackupStatuses(
     settings.backupSettings,
     settings.snapshotSettings,
+    settings.mustSurvive,
   );
   const table = new TrendTable(knex, clock);
   const recorder = new TrendRecorder({ ...context, table, apps: store });

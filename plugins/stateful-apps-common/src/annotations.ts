@@ -59,6 +59,22 @@ export const ANNOTATION_CATALOG_INFO = 'stateful-apps.io/catalog-info';
 export const ANNOTATION_ACCEPTED_LOSS = 'stateful-apps.io/accepted-loss';
 
 /**
+ * On a StatefulSet, as an annotation: the volumes that hold only caches,
+ * separated by commas. Their loss is not reported, and they need no protection.
+ *
+ * @public
+ */
+export const ANNOTATION_CACHE_VOLUMES = 'stateful-apps.io/cache-volumes';
+
+/**
+ * On a VolumeSnapshotClass, as an annotation: where its driver stores snapshots.
+ * One of `volume`, `node`, `storage` and `remote`.
+ *
+ * @public
+ */
+export const ANNOTATION_COPY_LOCATION = 'stateful-apps.io/copy-location';
+
+/**
  * On a StatefulSet, as an annotation: hosts that an operator confirms are
  * permanently off, separated by commas, each as `<node>@<outage> by <person>`.
  * The outage is the time at which the node stopped being ready, or the UID of

@@ -266,3 +266,5 @@ export * from './views/sentView';
 export * from './views/summarizeApp';
 /** @internal */
 export * from './views/volumeText';
+export { SNAPSHOT_DRIVERS } from './kubernetes/snapshotDrivers';
+export { repositoryOf } from './kubernetes/detect/imageDefaults';

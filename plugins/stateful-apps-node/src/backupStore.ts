@@ -13,6 +13,9 @@ export interface BackupStore {
   /** Names the store in messages, such as `s3://bucket/prefix`. Must not contain a secret. */
   readonly location: string;
 
+  /** `remote` if the store outlives the clusters whose backups it has. Default: unknown. */
+  readonly copyLocation?: 'storage' | 'remote';
+
   /**
    * Streams `content` into a new file. The file must appear only when it is
    * complete and durable. If `content` throws, the write must fail.

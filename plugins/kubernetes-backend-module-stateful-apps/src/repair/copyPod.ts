@@ -7,6 +7,7 @@ import {
   harmlessProbes,
   POD_FIELDS,
   projectObject,
+  repositoryOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { parameterSchemas } from '../http/parameters';
@@ -62,7 +63,7 @@ export function isCopyPod(pod: unknown): boolean {
 }
 
 /**
- * Throws `InputError` unless the pod only sleeps, in the app's image or in
+ * Throws `InputError` unless the pod only sleeps, in a version of the app's image or in
  * `copyImage`, on volumes that are filled from snapshots. It has no environment,
  * Secret or token, and no mount that could replace its command.
  *
@@ -92,10 +93,15 @@ export function requireCopyOf(
   );
   const container = z.strictObject({
     name: z.string(),
-    image: oneOf(
-      [...containers.map(it => it.image), copyImage],
-      "the app's image or statefulApps.snapshots.copyImage",
-    ),
+    // A snapshot can be from before an upgrade.
+    image: z
+      .string()
+      .refine(
+        image =>
+          image === copyImage ||
+          containers.some(it => repositoryOf(it.image) === repositoryOf(image)),
+        "must be a version of the app's image, or statefulApps.snapshots.copyImage",
+      ),
     ...optional(['imagePullPolicy', 'resources']),
     ...exactly({ command, ...harmlessProbes('true') }),
     securityContext: z.strictObject({

@@ -20,7 +20,7 @@ import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
 import { openDatabase } from '../lib/database/openDatabase';
-import { hasRecipients, notifyOwners } from '../notifications/notifyOwners';
+import { OwnerAlerts } from '../notifications/OwnerAlerts';
 import { AppStore } from '../status/AppStore';
 import { createAppAccess } from './createAppAccess';
 
@@ -473,18 +473,18 @@ describe('derived owners', () => {
 
   it('are notified', async () => {
     const { owners, record, ownersWith } = await prepare(byLabel);
-    expect(hasRecipients(owners, record())).toBe(false);
-    await ownersWith([shop]);
-    expect(hasRecipients(owners, record())).toBe(true);
-    const send = jest.fn();
-    const logger = mockServices.logger.mock();
-    await notifyOwners({ notifications: { send }, owners, logger }, record(), {
-      notice: { title: 'Down' },
-      swap: async () => true,
+    const source = new OwnerAlerts({
+      owners,
+      cases: { startOf: () => ({}) },
     } as any);
-    expect(send.mock.calls[0][0]).toMatchObject({
-      recipients: { entityRef: SHOP },
-      payload: { link: '/stateful-apps/prod/team-a/kv' },
+    const alerts = (): any => [
+      { app: { record: record(), view: record().view }, notice: {} },
+    ];
+    await ownersWith([shop]);
+    expect(await source.group(alerts())).toHaveLength(1);
+    expect(await source.open(alerts())).toMatchObject({
+      entityRefs: SHOP,
+      link: '/stateful-apps/prod/team-a/kv',
     });
   });
 });

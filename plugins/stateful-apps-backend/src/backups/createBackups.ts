@@ -1,9 +1,12 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { FeatureContext } from '../core/FeatureContext';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
-import { AdminAlerts } from '../notifications/AdminAlerts';
-import { IncidentRecipients } from '../notifications/IncidentRecipients';
+import { MISSING_STORE } from '../notifications/AdminAlerts';
+import { idOf } from '../notifications/AppCases';
+import { Alerts } from '../notifications/createNotifications';
 import { Prunable } from '../records/retention';
+import { Installation, readInstallation } from './installation';
 import { Rehearsals } from './rehearsal/Rehearsals';
 import {
   BackupStorage,
@@ -29,15 +32,14 @@ import {
 import { RestoreSource } from './types';
 
 type Options = FeatureContext &
-  ScheduleOptions & {
+  Omit<ScheduleOptions, keyof Installation | 'isAlerted'> & {
     settings: BackupSettings;
     repairSettings: RepairSettings;
     /** From the extension point. */
     backupStore?: BackupStore;
     /** The clusters that any setting names. */
     namedClusters: ReadonlySet<string>;
-    incidents: IncidentRecipients;
-    adminAlerts: AdminAlerts;
+    alerts: Alerts;
   };
 
 export interface Backups {
@@ -48,6 +50,7 @@ export interface Backups {
   forRestore?: RestoreSource;
   /** Absent if backups are disabled for every app. */
   storage?: BackupStorage;
+  whyNotOwner?: string;
   memories: Prunable[];
   stop(): Promise<void>;
 }
@@ -57,10 +60,27 @@ export async function createBackups(options: Options): Promise<Backups> {
   const { disabled } = options.settings;
   const isRetired = (cluster: string) =>
     options.fleet.isUnlisted(cluster) && !options.namedClusters.has(cluster);
-  const parts = { ...options, ...createRunParts(options), isRetired };
+  const { knex, config, alerts, retry } = options;
+  const installation = await retry.run(() => readInstallation(knex, config));
+  const isSaving = !disabled || !options.snapshotSettings.disabled;
+  const whyNotOwner = isSaving ? installation.whyNotOwner : undefined;
+  if (whyNotOwner) {
+    options.logger.warn(whyNotOwner);
+    alerts.adminAlerts.report('database-not-adopted', {
+      title: 'Backups and snapshots do not expire',
+      description: whyNotOwner,
+      severity: 'normal',
+    });
+  }
+  const parts = {
+    ...{ ...options, ...createRunParts(options), ...installation, isRetired },
+    isAlerted: (ref: AppRef, uid: string) =>
+      alerts.table.told({ kind: 'schedule', subject: idOf(ref, uid) }) !==
+      undefined,
+  };
   const consul = disabled ? undefined : await startBackups(parts);
   const { inner, forRestore, storage } = consul ?? {};
-  const { memories, stop } = await startSchedules(parts, consul?.strategy);
+  const { memories, stop } = startSchedules(parts, consul?.strategy);
   const authorized = new AuthorizedBackupService({
     ...options,
     inner,
@@ -72,6 +92,7 @@ export async function createBackups(options: Options): Promise<Backups> {
     disabled,
     forRestore,
     storage,
+    whyNotOwner,
     memories,
     async stop() {
       await Promise.all([stop(), consul?.stop()]);
@@ -80,14 +101,16 @@ export async function createBackups(options: Options): Promise<Backups> {
 }
 
 async function startBackups(
-  options: Options & RunParts & { isRetired: (cluster: string) => boolean },
+  options: Options &
+    RunParts &
+    Installation & { isRetired: (cluster: string) => boolean },
 ): Promise<
   Pick<Backups, 'forRestore' | 'storage' | 'stop'> & {
     inner: BackupService;
     strategy: BackupStrategy;
   }
 > {
-  const { settings, adminAlerts, apps, clock, logger } = options;
+  const { settings, alerts, apps, clock, logger } = options;
   const storage = await createBackupStorage({
     ...options,
     store: options.backupStore,
@@ -109,10 +132,7 @@ async function startBackups(
     }),
   };
   const { access, rehearsals } = parts;
-  const status = new ConsulStatus({
-    ...parts,
-    isAlerted: () => storeError !== undefined && adminAlerts.hasRecipients,
-  });
+  const status = new ConsulStatus(parts);
   const runner = new BackupRunner({
     ...parts,
     ownersOf: record => access.ownersOf(record),
@@ -121,11 +141,11 @@ async function startBackups(
 
   if (storeError) {
     const title = 'Consul backups need a persistent store';
-    adminAlerts.sendOnce(
-      'missing-backup-store',
-      { title, description: storeError, severity: 'high' },
-      'backup',
-    );
+    alerts.adminAlerts.report(MISSING_STORE, {
+      title,
+      description: storeError,
+      severity: 'high',
+    });
   }
   for (const warning of scheduleWarnings(settings)) logger.warn(warning);
   await options.scheduler.scheduleTask({

@@ -190,10 +190,36 @@ describe('backups around a loss', () => {
     expect(view.recovery?.backupId).toBe(undo.safetyBackup);
     expect(view.status.lastAt).toBe((await find(undo.safetyBackup))?.createdAt);
 
+    const { body: file } = await stage.api(
+      `/backups/${undo.after.id}/download`,
+    );
+    const { body: upload } = await stage.api('/backups/upload', file);
+    expect((await restore(upload.id)).after.isDuringLoss).toBe(true);
+    await stage.pass(30_000, 500);
+    await stage.verdict('RecreatedEmpty');
+
     const { after } = await restore(undo.safetyBackup);
     expect(after).toMatchObject({ counts: { keys: 30 } });
     expect(after.afterLossAt).toBeUndefined();
     await stage.verdict('Healthy');
+  });
+
+  it('accepts only the loss that the user saw, and only with the permission to restore', async () => {
+    stage = await BackupDriver.start();
+    await stage.put('key', 'data');
+    await stage.killPods(0, 1, 2);
+    const { loss } = await stage.verdict('RecreatedEmpty');
+    const accept = async at =>
+      (await stage.api('/accepted-losses', { at })).status;
+    const { policy } = stage;
+    stage.policy = name =>
+      name.endsWith('restore') ? ({ result: 'DENY' } as any) : policy(name);
+    expect(await accept(loss!.at)).toBe(403);
+    stage.policy = policy;
+    expect(await accept('yesterday')).toBe(400);
+    expect(await accept('2020-01-01T00:00:00Z')).toBe(409);
+    expect(await accept(loss!.at)).toBe(200);
+    expect((await stage.verdict('Healthy')).loss).toBeUndefined();
   });
 
   it('counts and restores the backups of a cluster whose loss was accepted', async () => {

@@ -161,7 +161,7 @@ describe('scheduled backups', () => {
     ]);
   });
 
-  it('show an invalid schedule as overdue, and notify the owner', async () => {
+  it('run by default under an invalid schedule, which the owner hears of', async () => {
     stage = await BackupDriver.start();
     stage.annotate(ANNOTATION_BACKUP_SCHEDULE, 'sometimes');
     await stage.until(() => titles().length > 0);
@@ -169,8 +169,9 @@ describe('scheduled backups', () => {
     expect(schedule?.error).toContain('"sometimes" is not a schedule');
     expect(status.state).toBe('overdue');
     expect(titles()).toEqual([
-      'Backup of course/consul on practice is overdue',
+      'The backup schedule of course/consul on practice is invalid',
     ]);
+    expect(await succeeded(1)).toMatchObject([{ trigger: 'schedule' }]);
     expect(await advice()).toBe(true);
   });
 

@@ -3,12 +3,15 @@ import { JsonValue } from '@backstage/types';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
+  LOSS_KINDS,
+  LossKind,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   BackupSchedule,
   matchesNamespace,
   namespaceEntryType,
   parseDuration,
+  splitNames,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -21,12 +24,16 @@ import { parseSchedule } from '../lib/schedule';
 const PATH = 'statefulApps.backups';
 
 const DEFAULT_SCHEDULE = '6h';
+/** Snapshots have no default schedule, but an invalid one shows that some are wanted. */
+const SNAPSHOT_FALLBACK = '24h';
 
 /** A schedule, and where it is set. */
 export interface Schedule {
   text: string;
   source: 'annotation' | 'config';
   parsed: BackupSchedule;
+  /** Why `text` is invalid, if `parsed` is the default that runs in its place. */
+  error?: string;
 }
 
 /** `statefulApps.backups`, without the settings of the store. */
@@ -97,6 +104,19 @@ export function readSchedule(
   return toSchedule(textOf(value) ?? JSON.stringify(value), 'config');
 }
 
+/** @throws if it names an unknown loss. */
+export function readMustSurvive(config: Config): LossKind[] | undefined {
+  const key = 'statefulApps.protection.mustSurvive';
+  const value = config.getOptional(key);
+  if (value === undefined) return undefined;
+  const names = splitNames([value].flat().join().toLowerCase());
+  const known = LOSS_KINDS.filter(it => names.includes(it));
+  if (known.length > 0 && known.length === new Set(names).size) return known;
+  throw new Error(
+    `${key} is ${JSON.stringify(value)}. Use one or more of ${LOSS_KINDS.join(', ')}.`,
+  );
+}
+
 export function readCount(
   config: Config,
   key: string,
@@ -159,7 +179,10 @@ export function scheduleWarnings(
 ): string[] {
   if (schedule?.parsed.type !== 'invalid') return warnings;
   const { error } = schedule.parsed;
-  return [...warnings, `statefulApps.${section}.schedule is invalid. ${error}`];
+  return [
+    ...warnings,
+    `statefulApps.${section}.schedule is invalid, so a default runs, and nothing expires. ${error}`,
+  ];
 }
 
 function toSchedule(
@@ -171,13 +194,20 @@ function toSchedule(
   return { text: text.slice(0, 200), source, parsed: parseSchedule(text) };
 }
 
-/** The annotation overrides the config. */
+/** The annotation overrides the config. A mistake in either never stops the schedule. */
 export function scheduleOf(
   settings: Pick<BackupSettings, 'schedule'>,
   set: StatefulSetFacts,
 ): Schedule | undefined {
   const annotation = set.annotations[ANNOTATION_BACKUP_SCHEDULE] ?? '';
-  return toSchedule(annotation, 'annotation') ?? settings.schedule;
+  const written = toSchedule(annotation, 'annotation') ?? settings.schedule;
+  if (written?.parsed.type !== 'invalid') return written;
+  const parsed = isActive(settings.schedule)
+    ? settings.schedule.parsed
+    : parseSchedule(
+        set.app.kind === 'consul' ? DEFAULT_SCHEDULE : SNAPSHOT_FALLBACK,
+      );
+  return { ...written, parsed, error: written.parsed.error };
 }
 
 export function isActive(schedule: Schedule | undefined): schedule is Schedule {

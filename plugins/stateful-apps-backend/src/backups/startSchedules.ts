@@ -1,15 +1,8 @@
-import {
-  AuditorService,
-  RootConfigService,
-} from '@backstage/backend-plugin-api';
+import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
-import { Sender } from '../notifications/notifyOwners';
-import { readNotificationDelay } from '../notifications/OwnerNotifier';
 import { Prunable } from '../records/retention';
 import { AppStore } from '../status/AppStore';
-import { BackupMonitor } from './runs/BackupMonitor';
-import { BackupNotifier } from './runs/BackupNotifier';
 import { BackupRuns } from './runs/BackupRuns';
 import { BackupScheduler, BackupStrategy } from './runs/BackupScheduler';
 import { BackupSlots } from './runs/BackupSlots';
@@ -18,11 +11,11 @@ import { BackupStatuses } from './runs/BackupStatuses';
 import { RepairActivity } from './runs/RepairActivity';
 import { RunTracker } from './runs/RunTracker';
 import { scheduleWarnings } from './settings';
-import { readInstallationId } from './volumes/installationId';
 import { SnapshotStrategy } from './volumes/SnapshotStrategy';
 import { SnapshotWriter } from './volumes/SnapshotWriter';
 
-interface Services extends Sender {
+interface Services {
+  logger: LoggerService;
   knex: Knex;
   auditor: AuditorService;
   clock: Clock;
@@ -43,30 +36,27 @@ export function createRunParts(options: Services) {
 export type RunParts = ReturnType<typeof createRunParts>;
 
 export type ScheduleOptions = Services &
-  Omit<
-    ConstructorParameters<typeof SnapshotWriter>[0],
-    keyof RunParts | 'installation'
-  > & { store: AppStore; statuses: BackupStatuses; config: RootConfigService };
+  Omit<ConstructorParameters<typeof SnapshotWriter>[0], keyof RunParts> &
+  Pick<ConstructorParameters<typeof SnapshotStrategy>[0], 'isAlerted'> & {
+    store: AppStore;
+    statuses: BackupStatuses;
+  };
 
 /** Starts the one scheduler, unless both backups and snapshots are disabled. */
-export async function startSchedules(
+export function startSchedules(
   options: ScheduleOptions & RunParts,
   consul?: BackupStrategy,
-): Promise<{ memories: Prunable[]; stop(): Promise<void> }> {
-  const { snapshotSettings, tracker, runs, states, knex, config } = options;
+): { memories: Prunable[]; stop(): Promise<void> } {
+  const { snapshotSettings, tracker, runs, states } = options;
   const strategies = consul ? [consul] : [];
   if (snapshotSettings.disabled === undefined) {
-    const parts = { ...options, installation: await readInstallationId(knex) };
     for (const warning of scheduleWarnings(snapshotSettings, 'snapshots'))
       options.logger.warn(warning);
-    const writer = new SnapshotWriter(parts);
-    strategies.push(new SnapshotStrategy({ ...parts, writer }));
+    const writer = new SnapshotWriter(options);
+    strategies.push(new SnapshotStrategy({ ...options, writer }));
   }
   if (strategies.length === 0) return { memories: [], stop: async () => {} };
-  const delayMs = readNotificationDelay(config);
-  const notifier = new BackupNotifier({ ...options, delayMs });
-  const monitor = new BackupMonitor({ ...options, notifier });
-  const scheduler = new BackupScheduler({ ...options, strategies, monitor });
+  const scheduler = new BackupScheduler({ ...options, strategies });
   tracker.onFinished = () => scheduler.wake();
   scheduler.start();
   return {

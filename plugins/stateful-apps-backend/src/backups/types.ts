@@ -17,6 +17,7 @@ export type NewBackup = Pick<
   | 'createdBy'
   | 'afterLossAt'
   | 'isDuringLoss'
+  | 'isOfUnhealthyApp'
 > & {
   consul: Omit<BackupManifest['consul'], 'index' | 'term'>;
   /** Default: when saving starts. */

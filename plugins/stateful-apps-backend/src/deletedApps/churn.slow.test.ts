@@ -6,13 +6,12 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { pod } from '../gateway/__testUtils__/objects';
 import { isoTime } from '../lib/clock';
 import { openDatabase } from '../lib/database/openDatabase';
-import { DatabaseNoticeStore } from '../notifications/DatabaseNoticeStore';
+import { AlertTable } from '../notifications/AlertTable';
+import { Outbox } from '../notifications/Outbox';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { DeletedApps } from './DeletedApps';
-import { DeletionNotifier } from './DeletionNotifier';
-import { DeletionSender } from './DeletionSender';
+import { DeletionAlerts } from './DeletionAlerts';
 import { KnownApps } from './KnownApps';
-import { ToldDeletions } from './ToldDeletions';
 
 jest.setTimeout(120_000);
 
@@ -62,7 +61,7 @@ describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
   async function round(
     send = async (it: NotificationSendOptions) => void sent.push(it),
   ) {
-    await clock.advance(2 * MINUTE_MS);
+    await clock.advance(2 * MINUTE_MS - 1);
     const watcher = {
       store,
       freshness: () => [{ resource: 'pods', state: 'live' }],
@@ -79,15 +78,27 @@ describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
       },
       recreations: { absentApp: async () => undefined },
       timelines: { list: async () => ({ items: [] }) },
-      notices: new DatabaseNoticeStore(knex),
       notifications: { send },
-      told: new ToldDeletions(knex, clock),
+      table: new AlertTable(knex),
       delayMs: MINUTE_MS,
     };
     options.known = await KnownApps.load(options);
     options.deleted = new DeletedApps(options);
-    options.sender = new DeletionSender(options);
-    await new DeletionNotifier(options).notify();
+    const source = new DeletionAlerts(options);
+    // A stopped backend has no timers.
+    const outbox = new Outbox({
+      ...options,
+      clock: {
+        now: () => clock.now(),
+        elapsed: () => clock.elapsed(),
+        after: () => () => {},
+      },
+    });
+    outbox.add(source);
+    await source.sweep();
+    await outbox.start();
+    await outbox.stop();
+    await source.sweep();
   }
 
   it('give an owner a few digests, and each long-lived app its own notification', async () => {

@@ -1,23 +1,19 @@
-import { RootConfigService } from '@backstage/backend-plugin-api';
 import { TimelineStore } from '../history/timeline/TimelineStore';
-import { readNotificationDelay } from '../notifications/OwnerNotifier';
+import { Alerts } from '../notifications/createNotifications';
 import { Prunable } from '../records/retention';
 import { Recreations } from '../status/Recreations';
 import { DeletedApps } from './DeletedApps';
-import { DeletionNotifier } from './DeletionNotifier';
-import { DeletionSender } from './DeletionSender';
+import { DeletionAlerts } from './DeletionAlerts';
 import { KnownApps } from './KnownApps';
-import { ToldDeletions } from './ToldDeletions';
 
 type Options = {
-  config: RootConfigService;
+  alerts: Alerts;
   timelines: Pick<TimelineStore, 'add'>;
 } & Omit<
   Parameters<typeof KnownApps.load>[0] &
     ConstructorParameters<typeof DeletedApps>[0] &
-    ConstructorParameters<typeof DeletionSender>[0] &
-    ConstructorParameters<typeof DeletionNotifier>[0],
-  'known' | 'deleted' | 'told' | 'sender' | 'recreations' | 'onDeleted'
+    ConstructorParameters<typeof DeletionAlerts>[0],
+  'known' | 'deleted' | 'table' | 'recreations' | 'onDeleted'
 >;
 
 /** Starts to record apps, and to notify the owners of deleted ones. */
@@ -40,16 +36,10 @@ export async function startDeletedApps(
     },
   });
   const deleted = new DeletedApps({ ...options, known });
-  const told = new ToldDeletions(options.knex, options.clock);
-  const notifier = new DeletionNotifier({
-    ...options,
-    known,
-    deleted,
-    told,
-    sender: new DeletionSender({ ...options, deleted, told }),
-    recreations,
-    delayMs: readNotificationDelay(options.config),
-  });
-  const stop = known.start(() => notifier.notify());
-  return { memories: [known, told], deleted, stop };
+  const { outbox, table, delayMs } = options.alerts;
+  const parts = { known, deleted, recreations, table, delayMs };
+  const source = new DeletionAlerts({ ...options, ...parts });
+  outbox.add(source);
+  const stop = known.start(() => source.sweep());
+  return { memories: [known], deleted, stop };
 }

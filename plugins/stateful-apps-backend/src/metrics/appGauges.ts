@@ -35,6 +35,7 @@ const PROTECTION_VALUES: Record<ProtectionState, number | undefined> = {
   protected: 0,
   unprotected: 1,
   failing: 2,
+  local: 3,
 };
 
 export interface AppSources {
@@ -92,7 +93,7 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.app.protection',
       description:
-        '0 for Protected, 1 for Unprotected, 2 for Failing, -1 for Unknown. No series for an app without data.',
+        '0 for Protected, 1 for Unprotected, 2 for Failing, 3 for Local only, -1 for Unknown. No series for an app without data.',
       read() {
         const isCurrent = currentApps(sources);
         return perApp(({ view: { ref, protection } }) => {

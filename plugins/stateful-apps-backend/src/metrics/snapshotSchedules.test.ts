@@ -3,7 +3,7 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   ProtectionState,
 } from '@stateful-apps/backstage-plugin-common';
-import { hasEnded, seriousProblems } from '@stateful-apps/engine/notifications';
+import { ADMIN_RULES } from '@stateful-apps/engine/notifications';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
@@ -50,7 +50,7 @@ it.each<[string, KnownStatus, number[]]>([
   (schedule, known, values) => {
     const { backupSettings, snapshotSettings, store, ref } = install(schedule);
     const backups = new BackupStatuses(backupSettings, snapshotSettings);
-    backups.set(ref, 'db', known, clock.elapsed());
+    backups.set(ref, 'db', { known }, clock.elapsed());
     const samples = appGauges({ store, backups, clock } as any)
       .filter(it => it.name.startsWith('stateful_apps.backup.'))
       .flatMap(it => it.read());
@@ -68,8 +68,11 @@ it('counts a failing schedule as a problem for administrators, until it is known
   const view = (state: ProtectionState) =>
     makeView({ protection: { state, reason: '' } });
   const now = isoTime(clock);
-  expect(seriousProblems(view('failing'), now)).toEqual(['backup']);
-  expect(seriousProblems(view('unprotected'), now)).toEqual([]);
-  expect(hasEnded('backup', view('unknown'), now)).toBe(false);
-  expect(hasEnded('backup', view('protected'), now)).toBe(true);
+  const { rule } = ADMIN_RULES.find(it => it.kind === 'backup')!;
+  const find = (state: ProtectionState, told?: string) =>
+    rule({ view: { ...view(state), kind: 'other' }, now, delayMs: 0 }, told);
+  expect(find('failing')?.told).toBe('backup');
+  expect(find('unprotected')).toBeUndefined();
+  expect(find('unknown', 'backup')).toBeUndefined();
+  expect(find('protected', 'backup')).toMatchObject({ told: undefined });
 });

@@ -6,7 +6,8 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { createAppAccess } from '../auth/createAppAccess';
 import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../status/AppStore';
-import { AdminAlerts } from './AdminAlerts';
+import { startAlerts, untilIdle } from './__testUtils__/startAlerts';
+import { MISSING_STORE } from './AdminAlerts';
 
 jest.setTimeout(60_000);
 
@@ -27,7 +28,10 @@ describe.each(databases.eachSupportedId())(
     /** Of the administrators' group. `undefined` while the catalog is down. */
     let members;
     const send = jest.fn();
-    const payloads = () => send.mock.calls.map(([it]) => it.payload);
+    const payloads = () =>
+      send.mock.calls.flatMap(([it]) =>
+        it.recipients.entityRef[0] === OPS ? it.payload : [],
+      );
 
     async function getEntitiesByRefs(request) {
       if (!members) throw new Error('The catalog is down.');
@@ -42,9 +46,9 @@ describe.each(databases.eachSupportedId())(
     }
 
     /** Replaces the running backends with two new ones. */
-    function restart(settings = {}) {
-      for (const { stop } of replicas) stop();
-      replicas = [1, 2].map(() => {
+    async function restart(settings = {}, prepare?) {
+      for (const { stop } of replicas) await stop();
+      const started = [1, 2].map(() => {
         const shared = {
           ...{ knex, clock, apps, store: apps, notifications: { send } },
           logger: mockServices.logger.mock(),
@@ -63,9 +67,9 @@ describe.each(databases.eachSupportedId())(
             getPermissionRuleset: () => ({ getRuleByName: jest.fn() }),
           }),
         });
-        const alerts = new AdminAlerts({ ...shared, owners });
-        return { alerts, stop: alerts.start() };
+        return startAlerts({ ...shared, owners }, prepare);
       });
+      replicas = await Promise.all(started);
     }
 
     function show(name, changes = {}, annotations = {}) {
@@ -76,13 +80,9 @@ describe.each(databases.eachSupportedId())(
     }
 
     async function wait(minutes) {
-      const { pool } = knex.client;
       for (let ms = 0; ms < minutes * 60_000; ms += TICK_MS) {
         await clock.advance(TICK_MS);
-        for (let idle = 0; idle < 5; idle += 1) {
-          await new Promise(resolve => setImmediate(resolve));
-          if (pool.numUsed() + pool.numPendingAcquires() > 0) idle = 0;
-        }
+        await untilIdle(knex);
       }
     }
 
@@ -95,7 +95,7 @@ describe.each(databases.eachSupportedId())(
       );
     });
     beforeEach(async () => {
-      await knex('admin_alerts').delete();
+      await knex('alerts').delete();
       send.mockReset().mockResolvedValue(undefined);
       clock = new ManualClock();
       [apps, replicas, members] = [
@@ -103,16 +103,16 @@ describe.each(databases.eachSupportedId())(
         [],
         ['user:default/ada'],
       ];
-      restart();
+      await restart();
     });
-    afterEach(() => replicas.forEach(it => it.stop()));
+    afterEach(() => Promise.all(replicas.map(it => it.stop())));
 
     it('sum up the problems of the first minutes in one digest', async () => {
       show('a', LOST);
       await wait(3);
       show('b', FAILING);
       await wait(5);
-      restart();
+      await restart();
       await wait(8);
 
       expect(send.mock.calls).toEqual([
@@ -136,15 +136,20 @@ describe.each(databases.eachSupportedId())(
     it('are sent once per installation, in place of those about each backup', async () => {
       show('a', FAILING);
       for (let starts = 0; starts < 2; starts++) {
-        restart();
-        for (const { alerts } of replicas)
-          alerts.sendOnce('store', { title: 'No store' }, 'backup');
+        await restart({}, it =>
+          it.adminAlerts.report(MISSING_STORE, { title: 'No store' }),
+        );
         await wait(8);
-        await replicas[0].alerts.prune('2099');
+        await replicas[0].prune('2099');
       }
       expect(payloads()).toMatchObject([
         { title: 'No store', topic: 'backup' },
       ]);
+      show('a');
+      await restart();
+      await wait(2);
+      const [alert, end] = payloads();
+      expect(end).toMatchObject({ scope: alert.scope, severity: 'low' });
     });
 
     describe('after the first minutes', () => {
@@ -171,7 +176,7 @@ describe.each(databases.eachSupportedId())(
       ])('report %s: %j', async (title, problem) => {
         show('a', problem);
         await wait(0.75);
-        expect(send).not.toHaveBeenCalled();
+        expect(payloads()).toEqual([]);
         await wait(0.75);
         expect(payloads()).toMatchObject([
           {
@@ -189,11 +194,21 @@ describe.each(databases.eachSupportedId())(
         await wait(0.75);
         show('short');
         await wait(10);
-        expect(send).not.toHaveBeenCalled();
+        expect(payloads()).toEqual([]);
+      });
+
+      it('report lost data of an owned app too', async () => {
+        show('a', status('needs-person', 'VolumeLost'), {
+          'stateful-apps.io/expected-owner': 'shop',
+        });
+        await wait(5);
+        expect(payloads()).toMatchObject([
+          { title: 'course/a on one has lost data' },
+        ]);
       });
 
       it('are not sent if notifications are disabled', async () => {
-        restart({ notifications: { enabled: false } });
+        await restart({ notifications: { enabled: false } });
         show('a', LOST);
         await wait(5);
         expect(send).not.toHaveBeenCalled();
@@ -268,7 +283,6 @@ describe.each(databases.eachSupportedId())(
         members = [];
         await wait(3);
         expect(send).not.toHaveBeenCalled();
-        expect(replicas[0].alerts.hasRecipients).toBe(false);
         send.mockRejectedValueOnce(new Error('The inbox is down.'));
         members = ['user:default/ada'];
         await wait(5);
@@ -280,10 +294,11 @@ describe.each(databases.eachSupportedId())(
         show('b', LOST);
         await wait(2);
         apps.remove(makeView({ name: 'a' }).ref, 'Deleted.');
-        await replicas[0].alerts.prune('2099');
+        await wait(1);
+        await replicas[0].prune(new Date(clock.now()).toISOString());
         expect(
-          await knex('admin_alerts').orderBy('subject').pluck('subject'),
-        ).toEqual(['once first-start', 'quorum b one/course/b']);
+          await knex('alerts').orderBy('subject').pluck('subject'),
+        ).toEqual(['first', 'one b']);
       });
     });
   },

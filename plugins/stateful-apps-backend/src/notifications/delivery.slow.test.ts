@@ -4,13 +4,11 @@ import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { createAppAccess } from '../auth/createAppAccess';
-import { BackupNotifier } from '../backups/runs/BackupNotifier';
-import { BackupStates, setKeyOf } from '../backups/runs/BackupStates';
 import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../status/AppStore';
-import { startCertificateNotifications } from './certificateNotifications';
-import { DatabaseNoticeStore } from './DatabaseNoticeStore';
-import { startOwnerNotifications } from './OwnerNotifier';
+import { startAlerts, untilIdle } from './__testUtils__/startAlerts';
+
+const migration = require('../../migrations/20270108_alerts');
 
 jest.setTimeout(120_000);
 
@@ -95,53 +93,43 @@ describe.each(databases.eachSupportedId())('alerts in %p', id => {
         getPermissionRuleset: () => ({ getRuleByName: jest.fn() }),
       }),
     });
-    const options = { ...shared, owners, store: new DatabaseNoticeStore(knex) };
-    const stops = [
-      await startOwnerNotifications(options),
-      startCertificateNotifications(options),
-    ];
-    const states = new BackupStates(knex, clock);
-    const backups = new BackupNotifier({ ...options, states, delayMs: 60_000 });
-    const timers = {};
+    const reportOf = () => ({
+      noun: 'backup',
+      status: problem.backup ?? { state: 'ok' },
+    });
+    const { stop } = await startAlerts({
+      ...shared,
+      owners,
+      store: apps,
+      reportOf,
+    });
     return {
-      stop: () => stops.forEach(stop => stop()),
+      stop,
       async probe() {
-        const { state = 'healthy', certificateExpiresAt, backup } = problem;
+        const { state = 'healthy', certificateExpiresAt } = problem;
         const view = makeView({ state, entityRefs: [] });
         const annotations = { 'stateful-apps.io/expected-owner': owner };
         apps.put(
           { ...view, certificateExpiresAt, timeline: clock.elapsed() },
           makeStatefulSet({ uid: 'set', annotations }),
         );
-        const record = apps.get(ref);
-        const known = await states.get(setKeyOf(record));
-        const status = backup ?? { state: 'ok' };
-        await backups.notify(record, known, { status }, timers);
       },
     };
   }
 
   /** Replaces the running backends with two new ones. */
   async function restart() {
-    for (const backend of backends) backend.stop();
+    for (const backend of backends) await backend.stop();
     backends = [await startBackend(), await startBackend()];
-  }
-
-  async function untilDatabaseIsIdle() {
-    const { pool } = knex.client;
-    for (let idle = 0; idle < 5; idle += 1) {
-      await new Promise(resolve => setImmediate(resolve));
-      if (pool.numUsed() + pool.numPendingAcquires() > 0) idle = 0;
-    }
   }
 
   /** Lets the delay, a recheck and a first retry pass. */
   async function wait(minutes = 2) {
     for (let ms = 0; ms < minutes * 60_000; ms += TICK_MS) {
       await Promise.all(backends.map(it => it.probe()));
-      await untilDatabaseIsIdle();
+      await untilIdle(knex);
       await clock.advance(TICK_MS);
-      await untilDatabaseIsIdle();
+      await untilIdle(knex);
     }
   }
 
@@ -154,13 +142,14 @@ describe.each(databases.eachSupportedId())('alerts in %p', id => {
   describe.each(ALERTS)('about a %s', (_, alert) => {
     beforeEach(async () => {
       for (const [, { table }] of ALERTS) await knex(table).delete();
+      await knex('alerts').delete();
       send.mockReset();
       clock = new ManualClock();
       [backends, problem, owner, staffed] = [[], alert, 'shop', []];
       await restart();
     });
 
-    afterEach(() => backends.forEach(it => it.stop()));
+    afterEach(() => Promise.all(backends.map(it => it.stop())));
 
     it.each([
       ['the owner gets a member', 'shop', 'shop', [SHOP]],
@@ -229,7 +218,10 @@ describe.each(databases.eachSupportedId())('alerts in %p', id => {
     );
 
     it('are not repeated after an upgrade', async () => {
+      for (const backend of backends) await backend.stop();
+      await migration.down(knex);
       await knex(alert.table).insert(alert.row);
+      await migration.up(knex);
       await restart();
       await wait();
       staffed = ['shop'];

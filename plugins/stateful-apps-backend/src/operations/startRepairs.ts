@@ -13,6 +13,7 @@ import { CurrentRuns } from './CurrentRuns';
 import { DefaultRepairService } from './DefaultRepairService';
 import { HostConfirmer } from './hosts/HostConfirmer';
 import { createHostRouter } from './hosts/router';
+import { createLossRouter } from './lossRouter';
 import { NodeLeases } from './NodeLeases';
 import { RecoveryChecks } from './recovery/RecoveryChecks';
 import { RecoveryResults } from './recovery/RecoveryResults';
@@ -85,6 +86,7 @@ export function startRepairs(
     routers: [
       createRepairRouter({ ...options, repairer }),
       createHostRouter({ ...options, hostConfirmer }),
+      createLossRouter(options),
       createRecoveryRouter({ ...options, recoveryChecks }),
     ],
     startUnattended(shutdown: AbortSignal) {

@@ -3,12 +3,17 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
+  AppInputs,
+  ClaimLoss,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  claimLossesOf,
   ClaimRecord,
   findReplacedClaims,
   isRecordExpired,
   nextClaimRecord,
+  withClaimLosses,
 } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
@@ -90,6 +95,20 @@ export class ClaimRecords {
   of(ref: AppRef): AppInputs['replacedClaims'] {
     const entry = this.#entries.get(stringifyAppRef(ref));
     return entry && findReplacedClaims(entry.record, entry.deleted);
+  }
+
+  lossesOf(ref: AppRef): AppInputs['claimLosses'] {
+    const entry = this.#entries.get(stringifyAppRef(ref));
+    return entry && claimLossesOf(entry.record);
+  }
+
+  /** Stores what an assessment has found about lost data. */
+  decide(ref: AppRef, losses: Record<string, ClaimLoss>): void {
+    if (Object.keys(losses).length === 0) return;
+    const entry = this.#entries.get(stringifyAppRef(ref));
+    if (!entry) return;
+    entry.record = withClaimLosses(entry.record, losses);
+    void this.#save(entry);
   }
 
   /** @param requeue - Called if `of` changes without another observation. */

@@ -690,6 +690,36 @@ paths:
         '409': { $ref: '#/components/responses/Error' }
         '503': { $ref: '#/components/responses/Error' }
 
+  /apps/{cluster}/{namespace}/{name}/accepted-losses:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+    post:
+      operationId: AcceptLoss
+      summary: Accepts the app's open data loss, and restores nothing
+      description: >-
+        For users only, and not through another plugin. Requires
+        stateful-apps.backup.restore and enabled repairs. It sets the annotation
+        stateful-apps.io/accepted-loss.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/LossAcceptance' }
+      responses:
+        '200':
+          description: The loss that was accepted
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/LossAcceptance' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
   /apps/{cluster}/{namespace}/{name}/backups:
     parameters:
       - { $ref: '#/components/parameters/cluster' }

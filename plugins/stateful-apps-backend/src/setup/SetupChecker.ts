@@ -49,6 +49,7 @@ interface Options extends ClusterCheckOptions {
   repairSettings: RepairSettings;
   backupSettings: BackupSettings;
   snapshotSettings?: SnapshotSettings;
+  whyNotOwner?: string;
   /** Absent if backups are disabled. */
   storage?: Storage;
   owners?: Pick<AppOwners, 'listUnowned' | 'listMissing'>;

@@ -1,6 +1,7 @@
 import { ConfigReader } from '@backstage/config';
 import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { parse } from 'yaml';
+import { readNotificationSettings } from '../notifications/createNotifications';
 import { safeConfig } from './safeConfig';
 
 async function failed(settings: string, others = '{}') {
@@ -34,6 +35,8 @@ it.each([
   ['rehearsal: { retention: { last: 500 } }', 'backup-retention'],
   ['watch: { clusters: [{ name: a }], namespaces: b }', 'plugin'],
   ['statefulApps: {}', 'plugin'],
+  ['protection: { mustSurvive: [zone] }', 'protection'],
+  ['protection: { mustSurvive: "PVC, node" }', ''],
   // Several settings could be meant.
   ['retention: 90d', 'backup-retention snapshot-retention history-retention'],
   [
@@ -69,3 +72,23 @@ it.each([
     await failed(`create: { ${enabled}, defaults: { ${defaults} } }`),
   ).toBe(features);
 });
+
+it.each([
+  [{ delay: 0 }, true],
+  [{ delay: 'soon', enabled: true }, true],
+  [{ enabled: 'sometimes' }, true],
+  [{ delay: 0, enabled: false }, false],
+])(
+  'reports %j, and uses the default delay',
+  async (notifications, isEnabled) => {
+    const config = new ConfigReader({ statefulApps: { notifications } });
+    const boundary = new FaultBoundary({ config, logger: { error() {} } });
+    expect(
+      readNotificationSettings(await safeConfig(config, boundary)),
+    ).toEqual({
+      ...readNotificationSettings(new ConfigReader({})),
+      isEnabled,
+    });
+    expect(boundary.faults).toMatchObject([{ feature: 'notifications' }]);
+  },
+);

@@ -17,13 +17,13 @@ import {
   readRetention,
 } from '../backups/repository/createBackupStorage';
 import { Keyring } from '../backups/repository/Keyring';
-import { readBackupSettings } from '../backups/settings';
+import { readBackupSettings, readMustSurvive } from '../backups/settings';
 import { readSnapshotRetention } from '../backups/volumes/settings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
 import { readRepairSettings } from '../lib/repairSettings';
-import { readNotificationDelay } from '../notifications/OwnerNotifier';
+import { readNotificationSettings } from '../notifications/createNotifications';
 import { readNamespaces } from '../watch/DefaultFleetWatcher';
 import { readWatchScope } from '../watch/watchScope';
 
@@ -126,13 +126,24 @@ const SECTIONS: readonly Section[] = [
       if (readBackupSettings(config).disabled) return;
       requireNamespaces(config, 'backups');
       await Keyring.fromConfig(config);
-      readMaxSnapshotBytes(config);
       if (hasCustomStore) return;
       requireContent(config, 'backups.store');
       readBackupStore(config);
     },
     limits: /^backups(\.enabled|\.store.*)?$/,
     closed: () => ({ backups: {} }),
+  },
+  {
+    feature: 'backup-size',
+    read: readMaxSnapshotBytes,
+    closed: ({ backups }) => ({
+      backups: { ...(backups as JsonObject), maxSnapshotMiB: undefined },
+    }),
+  },
+  {
+    feature: 'protection',
+    read: readMustSurvive,
+    closed: () => ({ protection: {} }),
   },
   {
     feature: 'backup-retention',
@@ -180,8 +191,13 @@ const SECTIONS: readonly Section[] = [
   },
   {
     feature: 'notifications',
-    read: readNotificationDelay,
-    closed: () => ({ notifications: { enabled: false } }),
+    read: readNotificationSettings,
+    closed({ notifications }) {
+      const { enabled } = (notifications ?? {}) as JsonObject;
+      return {
+        notifications: { enabled: !/^(false|no?|off|0)$/i.test(`${enabled}`) },
+      };
+    },
   },
   {
     // The catalog module contains its own faults, but has no page or metric to report them.

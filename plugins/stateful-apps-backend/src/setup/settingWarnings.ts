@@ -8,11 +8,13 @@ export function settingWarnings(options: {
   config: Config;
   backupSettings: BackupSettings;
   snapshotSettings?: SnapshotSettings;
+  whyNotOwner?: string;
 }): string[] {
-  const { config, backupSettings, snapshotSettings } = options;
+  const { config, backupSettings, snapshotSettings, whyNotOwner } = options;
   return [
     ...overriddenSettings(config),
     ...scheduleWarnings(backupSettings),
     ...scheduleWarnings(snapshotSettings ?? {}, 'snapshots'),
+    ...(whyNotOwner ? [whyNotOwner] : []),
   ];
 }

@@ -14,6 +14,7 @@ import { overviewOf } from '@stateful-apps/engine/recommendations';
 import {
   assessWithClock,
   completedSet,
+  nextClaimLosses,
   toolEvidenceLeftMs,
 } from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
@@ -128,6 +129,8 @@ export class AppAssessor {
         ...this.sources.history.of(uid),
         lineage: this.sources.lineages?.of(ref),
         replacedClaims: this.sources.claimRecords?.of(ref),
+        claimLosses: this.sources.claimRecords?.lossesOf(ref),
+        mustSurvive: this.sources.backups?.mustSurvive,
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),
         ...(rebuild && { rebuild }),
@@ -172,9 +175,14 @@ export class AppAssessor {
     observed.lineage = this.sources.lineages?.observe(observed);
     this.#recordClaims(app.ref, inputs);
     observed.replacedClaims = this.sources.claimRecords?.of(app.ref);
+    observed.claimLosses = this.sources.claimRecords?.lossesOf(app.ref);
     const { revision } = this.sources.apps;
     const { context, view, replicas, overdue, outageClock, replicationClock } =
       assessWithClock(observed, revision);
+    this.sources.claimRecords?.decide(
+      app.ref,
+      nextClaimLosses(context, view.verdict.state === 'healthy'),
+    );
     if (outageClock || replicationClock)
       this.#clocks.set(app.uid, { outageClock, replicationClock });
     // Neither a replica that is stuck nor one that catches up causes an assessment.

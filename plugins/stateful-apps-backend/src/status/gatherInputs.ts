@@ -64,6 +64,8 @@ export interface AppSources {
     | 'discarded'
     | 'memberRecord'
     | 'replacedClaims'
+    | 'claimLosses'
+    | 'mustSurvive'
     | 'recovery'
     | 'backups'
     | 'snapshotSchedule'

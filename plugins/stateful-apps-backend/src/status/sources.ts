@@ -13,6 +13,7 @@ import { ClusterStore } from '../watch/types';
 
 /** Gives assessments the state of an app's backups without waiting for the database. */
 export interface BackupLookup {
+  mustSurvive?: AppInputs['mustSurvive'];
   of(ref: AppRef, set: StatefulSetFacts): AppInputs['backups'];
   snapshotScheduleOf?(
     ref: AppRef,

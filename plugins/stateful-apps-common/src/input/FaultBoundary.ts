@@ -12,10 +12,12 @@ export const FAULT_EFFECTS = {
   repair: 'Repairs are disabled',
   backup: 'Backups are disabled',
   'backup-retention': 'No backup expires',
+  'backup-size': 'Backups have the default size limit',
   snapshots: 'Scheduled snapshots are disabled',
   'snapshot-retention': 'No scheduled snapshot expires',
   'history-retention': 'No history expires',
-  notifications: 'Notifications are disabled',
+  notifications: 'Notifications use their default settings',
+  protection: 'Protection requires only its default losses',
   catalog: 'Components and templates in the catalog are not updated',
 } as const;
 

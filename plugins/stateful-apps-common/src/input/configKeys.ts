@@ -83,6 +83,8 @@ export const CONFIG_KEYS: ConfigKeys = {
     ...keys('enabled', 'schedule'),
     retention: keys('last', 'daily', 'weekly'),
   },
+  protection: keys('mustSurvive'),
+  adoptDatabaseOf: true,
   notifications: keys('enabled', 'delay'),
   ownership: keys(
     'gracePeriod',

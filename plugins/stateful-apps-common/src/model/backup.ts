@@ -75,6 +75,8 @@ export interface BackupManifest {
    * count as the last backup, and restoring it brings the loss back.
    */
   isDuringLoss?: boolean;
+  /** Set if the app required action when it was taken. Retention keeps the newest backup without it. */
+  isOfUnhealthyApp?: boolean;
   /** Set on the first backup after a sharp drop in keys: the last backup from before the drop. */
   beforeDrop?: { id: string; createdAt: string; keys: number };
 }
@@ -126,7 +128,7 @@ export interface BackupRun {
 
 /** The state of an app's backups, for the status line, the card and the fleet page. @public */
 export interface BackupStatus {
-  /** `failed`: the latest attempt failed, or no store is set. `overdue`: a scheduled backup is missing. `none`: no backup yet. */
+  /** `failed`: the latest attempt failed, or no store is set. `overdue`: a scheduled backup is missing. `none`: no backup yet, or none that is as recent as the schedule promises. */
   state: 'ok' | 'failed' | 'overdue' | 'none';
   /** When the newest verified backup was taken. */
   lastAt?: string;

@@ -356,6 +356,8 @@ export interface StorageClassFacts extends ObjectFacts {
   allowVolumeExpansion: boolean;
   /** Set if its parameter `type` is a Hyperdisk of Google Cloud. */
   isHyperdisk?: true;
+  /** The parameters that `SNAPSHOT_DRIVERS` reads, with their keys in lower case. */
+  parameters?: Record<string, string>;
   /** The Secrets that depend on the PVC, as templates of `namespace/name`. */
   claimSecrets?: string[];
 }

@@ -29,6 +29,8 @@ export const FAILURE_MODES = {
     'A server that had left Raft is the leader with its old data. Later writes are missing.',
   MajorityEmptied:
     'So many members lost their data that no majority kept it, so the members may differ.',
+  VolumeLost:
+    'A PVC is gone or was replaced by an empty one, and no other replica can have its data.',
   ExcludedReturned:
     'A server that a repair excluded has returned, so Raft logs may be diverging.',
   WritesFailing:

@@ -28,6 +28,15 @@ import { EndpointSliceFacts, ServiceFacts } from './services';
 import { SnapshotInputs, SnapshotScheduleInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
 import { AutoscalerFacts } from './workload';
+import { CopyLocation, LossKind } from './protection';
+
+/** Keeps the decision about a PVC that started empty, after its evidence has expired. */
+export interface ClaimLoss {
+  /** `expected` follows from scaling, and raises no alarm. */
+  state: 'open' | 'expected' | 'ended';
+  /** As in `RecordedLoss`. */
+  earlierAcceptance?: string;
+}
 
 /** The labels and annotations of a Kubernetes object. @public */
 export interface ObjectMetadata {
@@ -181,7 +190,7 @@ export type IdentityIncarnations = Readonly<
  */
 export interface SeenBefore {
   verdict: Pick<AppView['verdict'], 'reason' | 'since'> &
-    Partial<Pick<AppView['verdict'], 'sentence' | 'evidence'>>;
+    Partial<Pick<AppView['verdict'], 'state' | 'sentence' | 'evidence'>>;
   identities: ReadonlyArray<Pick<IdentityView, 'ordinal' | 'reason' | 'since'>>;
 }
 
@@ -324,12 +333,22 @@ export interface AppInputs {
     /** Set if the earlier PVC had another name, and so may still exist. */
     formerName?: string;
   }>;
+  /** What earlier assessments found about the data that each PVC lacks, by its UID. */
+  claimLosses?: Readonly<Record<string, ClaimLoss>>;
+  /** `statefulApps.protection.mustSurvive`. Default: `pvc` and `node`. */
+  mustSurvive?: readonly LossKind[];
   /** Absent unless this plugin's backups are enabled for the app. */
   backups?: {
     /** Absent until it has been read from the database. */
     status?: BackupStatus;
     /** Whether a valid schedule applies. */
     isScheduled: boolean;
+    /** Why the schedule is invalid. A default runs meanwhile. */
+    error?: string;
+    /** Why backups that were taken are gone or unreadable, while none has replaced them. */
+    lastError?: string;
+    /** Where the store is. Absent if unknown. */
+    location?: CopyLocation;
     /** When the oldest backup of this StatefulSet was taken. */
     oldestAt?: string;
   };

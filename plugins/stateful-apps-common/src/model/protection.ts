@@ -2,6 +2,7 @@
 export const PROTECTION_STATES = [
   'failing',
   'unprotected',
+  'local',
   'unknown',
   'protected',
   'no-data',
@@ -10,13 +11,65 @@ export const PROTECTION_STATES = [
 /**
  * - `failing`: a schedule applies, but it failed, or is overdue or invalid.
  * - `unprotected`: nothing is known to save all of the data regularly.
+ * - `local`: current copies cover all data, but do not survive a loss that they must.
  * - `unknown`: the evidence is unreadable, not there yet, or only declared.
- * - `protected`: current backups or snapshots cover all data.
+ * - `protected`: current backups or snapshots cover all data, and survive every loss that they must.
  * - `no-data`: no volume holds data, or may.
  *
  * @public
  */
 export type ProtectionState = (typeof PROTECTION_STATES)[number];
+
+/** The losses that a copy can survive: of a PVC, its node, its namespace and its cluster. @public */
+export const LOSS_KINDS = ['pvc', 'node', 'namespace', 'cluster'] as const;
+
+/** A loss that a copy can survive. @public */
+export type LossKind = (typeof LOSS_KINDS)[number];
+
+/**
+ * Where a copy is stored: with its `volume`, on its volume's `node`, in the
+ * cluster's `storage`, or `remote` from the cluster.
+ *
+ * @public
+ */
+export type CopyLocation = 'volume' | 'node' | 'storage' | 'remote';
+
+/** Whether a current copy survives a loss. @public */
+export type SurvivalAnswer = 'yes' | 'no' | 'unknown';
+
+/** The answer for one PVC and one loss. @public */
+export interface SurvivingCopy {
+  answer: SurvivalAnswer;
+  /** `stated` by an annotation, or `assumed` for unknown storage. Absent if the storage is known. */
+  basis?: 'stated' | 'assumed';
+  /** For `yes`: what took the newest copy that survives, such as `Scheduled snapshots`. */
+  source?: string;
+  /** For `yes`: when that copy was taken. */
+  takenAt?: string;
+}
+
+/** The losses that the data of one PVC survives. Consul's backups have one entry for the whole app. @public */
+export interface ProtectedVolume {
+  name: string;
+  pvc: SurvivingCopy;
+  node: SurvivingCopy;
+  namespace: SurvivingCopy;
+  cluster: SurvivingCopy;
+}
+
+/** A data loss that is neither restored nor accepted. @public */
+export interface OpenLoss {
+  /** When the newest part of it happened. A request to accept the loss repeats this value. */
+  at: string;
+  /** Set if another replica may have the data, so that the status does not report the loss: what was lost, and what to do. */
+  warning?: string;
+}
+
+/** Names the loss to accept. @public */
+export interface LossAcceptance {
+  /** `loss.at` of the app's view. */
+  at: string;
+}
 
 /** Whether an app's data can be brought back. Only evidence gives `protected`. @public */
 export interface Protection {
@@ -25,4 +78,15 @@ export interface Protection {
   reason: string;
   /** When the newest backup or ready snapshot was taken, even a manual one. */
   newestAt?: string;
+  /** For each loss, the worst answer of any PVC. Absent if no PVC has a current copy. */
+  survives?: {
+    pvc: SurvivalAnswer;
+    node: SurvivalAnswer;
+    namespace: SurvivalAnswer;
+    cluster: SurvivalAnswer;
+  };
+  /** The answers for each PVC with data. Only in an app's view, and only with `survives`. */
+  volumes?: ProtectedVolume[];
+  /** Set if the state is `unknown` until a scheduled run has finished. */
+  isPending?: true;
 }

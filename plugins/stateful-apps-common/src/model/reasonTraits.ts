@@ -36,6 +36,7 @@ const REASON_TRAITS: Record<FailureMode, readonly ReasonTrait[]> = {
   RecreatedEmpty: ['data-lost', 'tolerance-misleads', 'tells-loss'],
   OutdatedDataLead: ['tolerance-misleads', 'tells-loss'],
   MajorityEmptied: ['tolerance-misleads', 'tells-loss'],
+  VolumeLost: ['tolerance-misleads', 'tells-loss'],
   ExcludedReturned: [],
   WritesFailing: ['election-fails', 'tolerance-misleads'],
   NoLeader: ['election-fails'],

@@ -1,5 +1,6 @@
 import { BackupStatus } from './backup';
 import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
+import { CopyLocation } from './protection';
 import { SnapshotCopyView } from './snapshotCopy';
 
 export interface VolumeSnapshotFacts extends ObjectFacts {
@@ -17,10 +18,16 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   appUid?: string;
   /** Only if snapscheduler took it: the schedule and time that one run's snapshots share. */
   scheduledSet?: string;
+  /** Set once the snapshot controller has passed it to the driver. */
+  isBound?: true;
   /** Set once the storage has fixed its content, which can be hours before it is ready. */
   isCut?: true;
   /** Only if this plugin took it: the revision of the pod template. */
   revision?: string;
+  /** Only if this plugin took it: the image of each container of its replica. */
+  images?: Record<string, string>;
+  /** Set if this plugin took it while the app was failing or stopped. */
+  isOfUnhealthyApp?: true;
   /** Set if this plugin took it while the app had no replica and no pod. */
   isOfStoppedApp?: true;
   /** Only if this plugin took it, of a PVC that the pod template names: that PVC as it was. */
@@ -40,6 +47,10 @@ export interface VolumeSnapshotClassFacts extends ObjectFacts {
   driver: string;
   isDefault: boolean;
   deletionPolicy: string;
+  /** The parameters that `SNAPSHOT_DRIVERS` reads, with their keys in lower case. */
+  parameters?: Record<string, string>;
+  /** What `stateful-apps.io/copy-location` states. */
+  copyLocation?: CopyLocation | 'invalid';
 }
 
 /** The snapshot schedule of an app that is not Consul. */
@@ -51,9 +62,9 @@ export interface SnapshotScheduleInputs {
   text?: string;
   /** `config` is the administrator's default. */
   source?: 'annotation' | 'config';
-  /** Why the schedule is invalid. */
+  /** Why the schedule is invalid. A default runs meanwhile. */
   error?: string;
-  /** Absent while the schedule is off, and until it has been read from the database. `lastAt` is of the newest complete, ready set. */
+  /** Absent while the schedule is off, and until it has been read from the database. `lastAt` is of the newest complete, ready set. The state is `none` while that set is older than the schedule promises. */
   status?: BackupStatus;
   /** Why the last run failed, while `status` is `failed`. */
   lastError?: string;
@@ -102,6 +113,8 @@ export interface SnapshotView {
   deletionPolicy?: string;
   /** Set if it is from an earlier app of the same name, and not known to have the same owner. */
   isForeign?: true;
+  /** Set if it was taken after a loss that is still open, so that its restore does not end that loss. */
+  isAfterLoss?: true;
 }
 
 /** @public */
@@ -187,6 +200,8 @@ export const SNAPSHOT_KEYS = {
   set: 'stateful-apps.io/snapshot-set',
   appUid: 'stateful-apps.io/app-uid',
   revision: 'stateful-apps.io/revision',
+  images: 'stateful-apps.io/images',
+  unhealthy: 'stateful-apps.io/app-unhealthy',
   stopped: 'stateful-apps.io/app-stopped',
   claim: 'stateful-apps.io/claim',
   /** The annotations of the VolumeSnapshots that a schedule takes. */
@@ -194,6 +209,8 @@ export const SNAPSHOT_KEYS = {
   installation: 'stateful-apps.io/installation',
   claimUid: 'stateful-apps.io/claim-uid',
   setSize: 'stateful-apps.io/snapshot-set-size',
+  /** The label of a restored or replaced PVC that lacks the data from before a loss. Its value is that time, in Unix seconds. */
+  lostAt: 'stateful-apps.io/data-lost-at',
   /** The label that marks a staging pod. */
   staging: 'stateful-apps.io/staging',
   /** Tells a provisioner where the first pod will run. The scheduler usually sets it. */

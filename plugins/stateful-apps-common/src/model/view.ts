@@ -1,6 +1,6 @@
 import { AdviceCounts, AdviceReason } from './advice';
 import { BackupStatus } from './backup';
-import { Protection } from './protection';
+import { OpenLoss, Protection } from './protection';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
 import { MemberHealthView } from './memberHealth';
@@ -300,6 +300,7 @@ export interface AppView {
   hasOneRevision?: true;
   /** The backend sets it for every app. */
   protection?: Protection;
+  loss?: OpenLoss;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
   snapshots?: SnapshotsView;

@@ -15,6 +15,8 @@ export interface ImageTraits {
   hasShards?: true;
   /** Set if its arguments disable every way of saving its data. */
   savesNothing?: true;
+  /** Set if an unread config file decides whether it saves its data. */
+  maySaveNothing?: true;
   /**
    * - `quorum`: a majority of the replicas must run.
    * - `primary`: one server takes the writes.
@@ -54,6 +56,8 @@ export interface WorkloadTraits {
   };
   /** The volumes that `stateful-apps.io/data-volumes` names. Empty for `none`. */
   dataVolumes?: string[];
+  /** The volumes that `stateful-apps.io/cache-volumes` names. */
+  cacheVolumes?: string[];
   /** The volumes that no container uses. Absent if there are none. */
   unmounted?: string[];
 }

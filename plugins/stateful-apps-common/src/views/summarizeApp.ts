@@ -1,6 +1,7 @@
 import {
   AppSummary,
   AppView,
+  Protection,
   encodeIdentityStates,
   stringifyAppRef,
 } from '../model';
@@ -44,7 +45,7 @@ export function summarizeApp(view: AppView): AppSummary {
     ...(view.hasSingleCopy && { hasSingleCopy: true }),
     ...(view.hasUnknownCopies && { hasUnknownCopies: true }),
     ...(view.hasBackupTool && { hasBackupTool: true }),
-    ...(view.protection && { protection: view.protection }),
+    ...(view.protection && { protection: withoutVolumes(view.protection) }),
     ...(view.backup && { backup: view.backup }),
     ...(view.snapshots?.newestAt && { snapshotAt: view.snapshots.newestAt }),
   };
@@ -78,4 +79,8 @@ export function fullestPercent({ identities }: AppView): number | undefined {
     }
   }
   return fullest;
+}
+
+function withoutVolumes({ volumes: _, ...protection }: Protection): Protection {
+  return protection;
 }

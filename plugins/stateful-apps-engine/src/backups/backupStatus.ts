@@ -26,9 +26,11 @@ export function nextBackupAttempt(
     : undefined;
 }
 
-/** The state of an app's backups. An invalid schedule counts as overdue, because no backup will come. @internal */
+/** The state of an app's backups. An invalid schedule counts as overdue, because its backups do not come. @internal */
 export function backupStatusOf(facts: {
   lastAt?: string;
+  /** Set if the newest backup is older than the schedule promises. */
+  isOutdated?: boolean;
   hasLastRunFailed: boolean;
   dueAt?: string;
   isScheduleInvalid: boolean;
@@ -39,5 +41,8 @@ export function backupStatusOf(facts: {
   if (facts.hasLastRunFailed) return { state: 'failed', ...last };
   const isLate = dueAt !== undefined && now > Date.parse(dueAt) + OVERDUE_MS;
   if (isLate || facts.isScheduleInvalid) return { state: 'overdue', ...last };
-  return { state: lastAt === undefined ? 'none' : 'ok', ...last };
+  return {
+    state: lastAt === undefined || facts.isOutdated ? 'none' : 'ok',
+    ...last,
+  };
 }

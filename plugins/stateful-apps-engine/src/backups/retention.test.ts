@@ -10,6 +10,14 @@ import {
 } from './__testUtils__/backupHistory';
 
 describe('expiredBackups', () => {
+  it('keeps the last backup of the healthy app', () => {
+    const later = [1, 2].map(it =>
+      backup(it * HOUR, { isOfUnhealthyApp: true }),
+    );
+    const [good, older] = [backup(30 * DAY), backup(31 * DAY)];
+    expect(kept([...later, good, older], ONLY_ONE)).toEqual([later[0], good]);
+  });
+
   it('keeps the newest, and the newest of each day and week', () => {
     const hourly = Array.from({ length: 24 * 30 }, (_, i) => backup(i * HOUR));
     const policy = { ...ONLY_ONE, last: 2, daily: 3, weekly: 3 };

@@ -33,7 +33,7 @@ export type RetentionTiers = Omit<RetentionPolicy, 'safetyDays'>;
  * owners and one `afterLossAt`. Manual backups, uploads, safety backups, backups taken without
  * a quorum, backups without any key and those of each service token form series of their own.
  * The backups on both sides of a sharp drop in keys are kept beyond the policy,
- * and so is the last backup before a change of Consul's version.
+ * and so are the last backup before a change of Consul's version, and the last of a healthy app.
  *
  * @param backups - The verified backups of one app name.
  * @param now - Milliseconds since the epoch.
@@ -51,6 +51,7 @@ export function expiredBackups(
 
   const kept = new Set<BackupManifest | undefined>([
     ...keepDrops(newestFirst),
+    ...groupBy(newestFirst, it => it.setUid).map(newestOfHealthyApp),
     ...groupBy(newestFirst, it => serviceOf(it) ?? '').flatMap(keepDrops),
     ...groupBy(newestFirst, it => it.setUid).flatMap(keepBeforeUpgrades),
   ]);
@@ -66,6 +67,12 @@ export function expiredBackups(
     }
   }
   return newestFirst.filter(backup => !kept.has(backup));
+}
+
+function newestOfHealthyApp(newestFirst: BackupManifest[]) {
+  return newestFirst.find(
+    it => kindOf(it) === 'regular' && !it.isOfUnhealthyApp,
+  );
 }
 
 /** The backup after a drop stays too: without it, later writes could hide the drop. */

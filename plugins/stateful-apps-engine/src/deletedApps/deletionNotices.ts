@@ -6,7 +6,7 @@ import {
   listFirst,
   wholeSeconds,
 } from '../common';
-import { Notice } from '../notifications/notices';
+import { Notice } from '../notifications/Finding';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

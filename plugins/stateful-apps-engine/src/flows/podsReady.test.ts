@@ -4,7 +4,7 @@ import { chartApp } from '../__testUtils__/chartApp';
 import { observe, patroniApp } from '../__testUtils__/patroniApp';
 import { explainApp } from '../actions/explainApp';
 import { summarizeApp } from '../common';
-import { nextNotice } from '../notifications/notices';
+import { statusAlert } from '../notifications/notices';
 import { approvedRun } from '../operations/__testUtils__/approvedRun';
 import { nextMove } from '../operations/nextMove';
 import { planRepair } from '../operations/planRepair';
@@ -42,15 +42,7 @@ function resultOf(inputs, request) {
 }
 
 const recoveryTitle = view =>
-  nextNotice({
-    view,
-    now: view.asOf,
-    since: view.asOf,
-    reasonSince: view.asOf,
-    wasKnown: true,
-    told: 'needs-person NotReady',
-    delayMs: 0,
-  }).notice.title;
+  statusAlert({ view, delayMs: 0 }, 'needs-person NotReady').notice.title;
 
 describe('an app that is not queried', () => {
   it.each(['example/queue', 'mongo', 'nats'])(

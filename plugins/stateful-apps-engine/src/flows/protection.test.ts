@@ -147,7 +147,7 @@ describe('a snapshot schedule', () => {
     const row = summarizeApp({ ...assessApp(app, 1), ...overviewOf(app) });
     expect(row.protection?.reason).toMatch(/are lost with the namespace/);
     app.snapshots.classes[0].deletionPolicy = 'Retain';
-    expect(protection(app).reason).toMatch(/in this cluster\.$/);
+    expect(protection(app).reason).toMatch(/are lost with the cluster\.$/);
   });
 
   it("covers a replica's several PVCs only if it was stopped", () => {
@@ -185,7 +185,7 @@ it.each([
   [true, 'ok', 'protected'],
   [true, 'none', 'unknown'],
   [true, 'failed', 'failing'],
-  [false, 'overdue', 'failing'],
+  [true, 'overdue', 'failing'],
   [false, 'ok', 'unprotected'],
   [false, 'failed', 'unprotected'],
 ])(

@@ -7,7 +7,7 @@ import {
   VolumeUsageFacts,
 } from '../common';
 import { nextTimeline } from '../history/nextTimeline';
-import { nextNotice } from '../notifications/notices';
+import { statusAlert } from '../notifications/notices';
 import { advise } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 
@@ -56,9 +56,13 @@ function growing(
 }
 
 function noticeOf(view: AppView, told?: string) {
-  const [since, now] = ['2026-12-28T10:00:00Z', '2026-12-28T10:01:00Z'];
-  const times = { now, since, reasonSince: since, delayMs: 60_000 };
-  return nextNotice({ view, told, wasKnown: true, ...times }).notice;
+  const found = statusAlert(
+    { view, now: view.asOf, wasKnown: true, delayMs: 0 },
+    told,
+  );
+  return found?.told === told
+    ? undefined
+    : found && { told: found.told, ...found.notice };
 }
 
 describe('a full volume', () => {

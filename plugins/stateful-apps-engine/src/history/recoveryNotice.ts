@@ -7,10 +7,10 @@ import {
   TimelineEntry,
   wholeSeconds,
 } from '../common';
-import { Notice } from '../notifications/notices';
+import { Notice } from '../notifications/Finding';
 
 interface Incident {
-  /** `Notice.told` of its last alert. */
+  /** `Finding.told` of its last alert. */
   told: string;
   /** When its first alert was sent. Absent for an alert of an early release. */
   alertedAt?: string;
@@ -68,10 +68,7 @@ function describeEnd(
  *
  * @internal
  */
-export function recoveryNotice(
-  notice: Notice,
-  incident: Incident,
-): Notice & { tab?: 'history' } {
+export function recoveryNotice(notice: Notice, incident: Incident): Notice {
   const [, reason] = incident.told.split(' ');
   const entries = entriesOf(incident);
   const statuses = entries.filter(it => it.state);

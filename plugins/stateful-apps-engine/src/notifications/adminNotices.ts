@@ -1,7 +1,9 @@
 import { AppView, FailureMode, formatAppName, hasTrait } from '../common';
-import { certificateNotice, Notice } from './notices';
+import { AlertCase, AlertRule, Notice } from './Finding';
+import { certificateAlert } from './notices';
+import { isFailing, isInOutage } from './protectionNotices';
 
-/** What administrators are told about an app without an owner, the most urgent first. */
+/** What administrators are told about, the most urgent first. Only lost data is reported for an app with an owner. */
 const TITLES = {
   data: 'Lost data',
   quorum: 'Lost quorum',
@@ -13,20 +15,6 @@ const TITLES = {
 
 export type ProblemKind = keyof typeof TITLES;
 
-/** A problem that the administrators have not been told about. */
-export interface WaitingProblem {
-  kind: ProblemKind;
-  view: AppView;
-  /** When it was first seen, in milliseconds since the epoch. */
-  since: number;
-}
-
-/** Problems that keep coming hold back the first for at most this many delays. */
-const MAX_DELAYS = 5;
-/** Clusters load, and outages escalate, over the first minutes. */
-const DIGEST_MS = 5 * 60_000;
-/** After an outage of the store, each app fails when its next backup is due. */
-const BACKUP_PAUSE_MS = 6 * 3_600_000;
 const SHOWN = 20;
 
 function kindOf(reason: FailureMode): ProblemKind | undefined {
@@ -43,64 +31,52 @@ function kindOf(reason: FailureMode): ProblemKind | undefined {
   return stopsQuorum ? 'quorum' : undefined;
 }
 
-/** The app's present problems that are worth an administrator's attention. */
-export function seriousProblems(view: AppView, now: string): ProblemKind[] {
-  const { verdict, backup, protection } = view;
-  const isFailing = backup
-    ? backup.state === 'failed' || backup.state === 'overdue'
-    : protection?.state === 'failing';
-  const kinds: Array<ProblemKind | false | undefined> = [
-    verdict.state === 'needs-person' && kindOf(verdict.reason),
-    backup?.missingData?.reason === 'KeysDropped' && 'keys',
-    isFailing && 'backup',
-    certificateNotice(view, now) && 'certificate',
-  ];
-  return kinds.flatMap(it => it || []);
-}
-
-/** Whether a problem is known to be over. An unknown status ends none. */
-export function hasEnded(
-  kind: ProblemKind,
-  view: AppView,
-  now: string,
-): boolean {
-  if (seriousProblems(view, now).includes(kind)) return false;
-  if (kind === 'backup' && view.kind !== 'consul')
-    return view.protection !== undefined && view.protection.state !== 'unknown';
-  if (kind === 'keys' || kind === 'backup') return view.backup !== undefined;
+/** Whether the app has this problem. An unknown status neither begins nor ends one. */
+function hasProblem(kind: ProblemKind, item: AlertCase): boolean | undefined {
+  const { view, now, schedule } = item;
+  const { verdict, backup, protection, loss } = view;
+  if (kind === 'keys')
+    return backup && backup.missingData?.reason === 'KeysDropped';
   if (kind === 'certificate')
-    return Date.parse(view.certificateExpiresAt ?? '') > Date.parse(now);
-  return view.verdict.state === 'healthy';
+    return Date.parse(view.certificateExpiresAt ?? '') > Date.parse(now)
+      ? certificateAlert(item) !== undefined
+      : undefined;
+  if (kind === 'backup') {
+    if (isInOutage(view)) return undefined;
+    if (backup)
+      return isFailing({ status: backup }) || schedule?.lost !== undefined;
+    const isUnknown =
+      view.kind === 'consul' ||
+      loss ||
+      (protection?.state ?? 'unknown') === 'unknown';
+    return isUnknown ? undefined : protection?.state === 'failing';
+  }
+  if (verdict.state === 'healthy') return false;
+  return (
+    (verdict.state === 'needs-person' && kindOf(verdict.reason) === kind) ||
+    undefined
+  );
 }
 
-/** The problems to send now, as one notification. It waits while more are arriving. */
-export function dueProblems<T extends WaitingProblem>(
-  waiting: readonly T[],
-  times: {
-    now: number;
-    /** How long a problem must last. */
-    delayMs: number;
-    /** When this database first watched for such problems. */
-    firstStartAt: number;
-    /** When the newest alert about backups that still fail was sent. */
-    backupAlertAt: number;
-  },
-): T[] {
-  const { now, delayMs, firstStartAt, backupAlertAt } = times;
-  const isPaused = now < backupAlertAt + BACKUP_PAUSE_MS;
-  const ages = waiting
-    .filter(it => !(isPaused && it.kind === 'backup'))
-    .map(it => now - it.since);
-  if (ages.length === 0 || now < firstStartAt + DIGEST_MS) return [];
-  const isComplete =
-    ages.every(age => age >= delayMs) ||
-    ages.some(age => age >= MAX_DELAYS * delayMs);
-  return isComplete ? waiting.filter(it => now - it.since >= delayMs) : [];
-}
+/** The rule for each problem that is worth an administrator's attention. */
+export const ADMIN_RULES = (Object.keys(TITLES) as ProblemKind[]).map(kind => {
+  const rule: AlertRule = (item, told) => {
+    const isPresent = hasProblem(kind, item);
+    if (!isPresent && (isPresent === undefined || !told)) return undefined;
+    return {
+      told: isPresent ? kind : undefined,
+      delayMs: item.delayMs,
+      notice: { title: TITLES[kind], description: '', severity: 'high' },
+    };
+  };
+  return { kind, rule };
+});
 
-/** The one notification about problems of apps without an owner. */
-export function unownedNotice(problems: readonly WaitingProblem[]): Notice {
-  const nameOf = ({ view }: WaitingProblem) => formatAppName(view.ref);
+/** The administrators' one notification about these problems. */
+export function adminDigest(
+  problems: ReadonlyArray<{ kind: string; view: AppView; isOwned: boolean }>,
+): Notice {
+  const nameOf = ({ view }: { view: AppView }) => formatAppName(view.ref);
   const apps = new Set(problems.map(nameOf));
   const lines = Object.entries(TITLES).flatMap(([kind, title]) => {
     const names = problems.filter(it => it.kind === kind).map(nameOf);
@@ -109,23 +85,20 @@ export function unownedNotice(problems: readonly WaitingProblem[]): Notice {
       names.length > SHOWN ? ` and ${names.length - SHOWN} more` : '';
     return `${title}: ${names.sort().slice(0, SHOWN).join(', ')}${more}.`;
   });
+  const [one, many] = problems.some(it => it.isOwned)
+    ? ['has lost data', 'apps require action']
+    : [
+        'has no owner, and requires action',
+        'apps without an owner require action',
+      ];
   return {
     title:
       apps.size === 1
-        ? `${nameOf(problems[0])} has no owner, and requires action`
-        : `${apps.size} apps without an owner require action`,
+        ? `${nameOf(problems[0])} ${one}`
+        : `${apps.size} ${many}`,
     description: lines.join(' '),
     severity: problems.every(it => it.kind === 'certificate')
       ? 'normal'
       : 'high',
   };
-}
-
-/** Replaces that notification once all its problems have ended. */
-export function unownedRecovery(kinds: readonly string[]): Notice {
-  const title = 'The reported problems of apps without an owner have ended';
-  const description = "Each app's history shows whether it lost data.";
-  return kinds.includes('data')
-    ? { title: `${title}, but data was lost`, description, severity: 'normal' }
-    : { title, description, severity: 'low' };
 }

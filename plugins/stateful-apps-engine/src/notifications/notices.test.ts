@@ -12,7 +12,7 @@ import {
 } from '../common';
 import { withOperation } from '../operations/status/withOperation';
 import { assessApp, assessWithClock } from '../status/assessApp';
-import { nextNotice, NoticeCase } from './notices';
+import { certificateAlert, lossAlert, statusAlert } from './notices';
 
 const MINUTE = 60_000;
 const NOW = Date.parse('2026-12-17T10:00:00Z');
@@ -40,18 +40,11 @@ function view(
   };
 }
 
-function next(changes: Partial<NoticeCase>) {
-  const standing = ago(MINUTE);
-  return nextNotice({
-    view: view('needs-person'),
-    now: new Date(NOW).toISOString(),
-    since: standing,
-    reasonSince: standing,
-    wasKnown: true,
-    delayMs: MINUTE,
-    ...changes,
-  });
-}
+const find = ({ told = undefined, ...changes }: any) =>
+  statusAlert(
+    { view: view('needs-person'), wasKnown: true, delayMs: MINUTE, ...changes },
+    told,
+  );
 
 const stale: ResourceFreshness = {
   resource: 'pods',
@@ -59,13 +52,14 @@ const stale: ResourceFreshness = {
   since: ago(10 * MINUTE),
 };
 
-describe('nextNotice', () => {
-  it('sends the status and the next step after the delay', () => {
-    expect(next({ since: ago(20_000) })).toEqual({ againMs: 40_000 });
+describe('statusAlert', () => {
+  it('has the status and the next step, and the delay', () => {
     const { ref } = view('needs-person');
-    expect(next({})).toEqual({
+    expect(find({})).toEqual({
+      told: 'needs-person QuorumLost',
+      phase: 'needs-person',
+      delayMs: MINUTE,
       notice: {
-        told: 'needs-person QuorumLost',
         title: `${ref.namespace}/${ref.name} on ${ref.cluster} requires action`,
         description: 'The status. The next step.',
         severity: 'high',
@@ -73,68 +67,60 @@ describe('nextNotice', () => {
     });
   });
 
-  it('notifies once, and again only for a different reason', () => {
+  it('changes only for a different reason, which restarts the delay', () => {
     const told = 'needs-person QuorumLost';
-    expect(next({ told })).toEqual({});
-    const worse = { told, view: view('needs-person', 'AllLost') };
-    expect(next({ ...worse, reasonSince: ago(0) })).toEqual({
-      againMs: MINUTE,
-    });
-    expect(next(worse).notice?.told).toBe('needs-person AllLost');
+    expect(find({ told })?.told).toBe(told);
+    expect(find({ told, view: view('needs-person', 'AllLost') })).toMatchObject(
+      {
+        told: 'needs-person AllLost',
+        phase: 'needs-person AllLost',
+      },
+    );
     // The notified state was more severe.
-    expect(next({ told, view: view('unknown'), since: ago(1e9) })).toEqual({});
+    expect(find({ told, view: view('unknown') })).toBeUndefined();
   });
 
   it('reports the recovery if the problem was notified', () => {
     const healthy = { view: view('healthy', 'Healthy') };
-    expect(next(healthy)).toEqual({});
-    const told = 'needs-person QuorumLost';
-    expect(next({ ...healthy, told, since: ago(0) })).toEqual({
-      againMs: MINUTE,
+    expect(find(healthy)).toBeUndefined();
+    expect(find({ ...healthy, told: 'needs-person QuorumLost' })).toEqual({
+      delayMs: MINUTE,
+      notice: expect.objectContaining({
+        severity: 'low',
+        title: expect.stringMatching(/is healthy again$/),
+      }),
     });
-    const { notice } = next({ ...healthy, told });
-    expect(notice).toMatchObject({ severity: 'low' });
-    expect(notice?.title).toMatch(/is healthy again$/);
-    expect(notice?.told).toBeUndefined();
   });
 
   it("follows up after an earlier release's notification about failing writes", () => {
     const told = 'healing QuorumAway';
-    expect(next({ told, view: view('healing', 'QuorumAway') })).toEqual({});
-    expect(next({ told, view: view('healing', 'Healing') })).toEqual({});
-    expect(next({ told }).notice?.told).toBe('needs-person QuorumLost');
-    const { notice } = next({ told, view: view('healthy', 'Healthy') });
+    expect(find({ told, view: view('healing', 'QuorumAway') })).toBeUndefined();
+    expect(find({ told })?.told).toBe('needs-person QuorumLost');
+    expect(
+      find({ told, view: view('needs-person', 'QuorumAway') }),
+    ).toMatchObject({
+      told: 'needs-person QuorumAway',
+      delayMs: MINUTE,
+    });
+    const { notice } = find({ told, view: view('healthy', 'Healthy') })!;
     expect(notice?.title).toMatch(/is healthy again$/);
   });
 
-  it('applies the delay again if only the state has changed', () => {
-    const stuck = {
-      told: 'healing QuorumAway',
-      view: view('needs-person', 'QuorumAway'),
-      reasonSince: ago(10 * MINUTE),
-    };
-    expect(next({ ...stuck, since: ago(0) })).toEqual({ againMs: MINUTE });
-    expect(next(stuck).notice?.told).toBe('needs-person QuorumAway');
+  it('does not notify about automatic recovery', () => {
+    const healing = { view: view('healing', 'QuorumAway') };
+    expect(find(healing)).toBeUndefined();
+    expect(
+      find({ ...healing, told: 'needs-person QuorumLost' }),
+    ).toBeUndefined();
   });
 
-  it('does not notify about automatic recovery, however long it takes', () => {
-    const healing = {
-      view: view('healing', 'QuorumAway'),
-      since: ago(1e9),
-      reasonSince: ago(1e9),
-    };
-    expect(next(healing)).toEqual({});
-    expect(next({ ...healing, told: 'needs-person QuorumLost' })).toEqual({});
-  });
-
-  it.each<[string, Partial<NoticeCase>, boolean]>([
-    ['that lasts', {}, true],
-    ['that is younger', { since: ago(4 * MINUTE) }, false],
-    ['since the backend started', { wasKnown: false }, false],
+  it.each<[string, object, number | undefined]>([
+    ['that lasts', {}, 5 * MINUTE],
+    ['since the backend started', { wasKnown: false }, undefined],
     [
       'because the cluster is unreachable',
       { view: view('unknown', 'Unreadable', [stale]) },
-      false,
+      undefined,
     ],
     [
       'while a resource is forbidden',
@@ -143,13 +129,48 @@ describe('nextNotice', () => {
           { ...stale, resource: 'nodes', state: 'forbidden' },
         ]),
       },
-      true,
+      5 * MINUTE,
     ],
-  ])('for an unknown status %s', (_, changes, isTold) => {
-    const since = ago(5 * MINUTE);
-    const { notice } = next({ view: view('unknown'), since, ...changes });
-    expect(notice !== undefined).toBe(isTold);
+  ])('for an unknown status %s', (_, changes, delayMs) => {
+    expect(find({ view: view('unknown'), ...changes })?.delayMs).toBe(delayMs);
   });
+});
+
+it('announces each later loss that a replica may cover, and its end', () => {
+  const healthy = view('healthy', 'Healthy');
+  const at = (loss?: string, told?: string) =>
+    lossAlert(
+      {
+        view: { ...healthy, loss: loss && { at: loss, warning: 'Lost.' } },
+      } as any,
+      told,
+    );
+  expect(at('2027')?.told).toBe('2027');
+  expect(at('2028', '2027')?.told).toBe('2028');
+  expect(at('2026', '2027')?.told).toBe('2027');
+  expect(at(undefined, '2027')?.notice?.title).toMatch(/no longer reported$/);
+  expect(at()).toBeUndefined();
+});
+
+it('announces a certificate in its last 30 days, and its renewal', () => {
+  const at = (days: number, told?: string) =>
+    certificateAlert(
+      {
+        view: {
+          ...view('healthy'),
+          certificateExpiresAt: ago(-days * 1440 * MINUTE),
+        },
+        now: ago(0),
+      } as any,
+      told,
+    )?.notice?.title;
+  expect([at(31), at(-1), at(-1, 'told')]).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+  expect(at(29)).toMatch(/expires on 2027-01-15$/);
+  expect(at(365, 'told')).toMatch(/is renewed$/);
 });
 
 describe('an app with a member health provider', () => {
@@ -159,7 +180,6 @@ describe('an app with a member health provider', () => {
     ['quorum loss', ['down', 'down', LEADERLESS], 'Down: consul-persistent-0'],
     ['an alarm', [{ problems: [alarm] }], 'It is full.'],
   ])('notifies its owners of %s', (_, cases, text) => {
-    const since = ago(5 * MINUTE);
     const inputs = memberInputs(cases);
     inputs.outageClock = {
       downtime: { since: Date.parse(inputs.now) - 3 * MINUTE },
@@ -167,11 +187,9 @@ describe('an app with a member health provider', () => {
     inputs.incarnations = {
       0: { podUid: 'gone', claimUids: {}, hadLeader: true },
     };
-    const { notice } = next({
+    const { notice } = find({
       view: withOperation(assessWithClock(inputs, 1), {}),
-      since,
-      reasonSince: since,
-    });
+    })!;
     expect(notice?.description).toContain(text);
   });
 });

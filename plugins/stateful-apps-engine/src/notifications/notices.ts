@@ -7,43 +7,7 @@ import {
 } from '../common';
 import { describePodsOnly } from '../status/checked';
 import { hasRoom } from '../status/volumes/usage';
-
-/** A notification for the owners of an app. */
-export interface Notice {
-  /**
-   * The verdict's state and reason, to be stored until the app recovers. Absent
-   * in a recovery notification.
-   */
-  told?: string;
-  title: string;
-  /** The status message and the next step. */
-  description: string;
-  severity: 'high' | 'normal' | 'low';
-}
-
-/** The inputs that decide whether to notify the owners of an app. */
-export interface NoticeCase {
-  view: AppView;
-  /** The current time, ISO 8601. */
-  now: string;
-  /** Since when the verdict has had its state. */
-  since: string;
-  /** Since when the verdict has had its reason. */
-  reasonSince: string;
-  /** Whether the app has had a known state since the backend started. */
-  wasKnown: boolean;
-  /** `Notice.told` of the last notification, until the app recovers. */
-  told?: string;
-  /** How long a verdict must last before a notification. */
-  delayMs: number;
-}
-
-export interface NextNotice {
-  /** The notification to send now. */
-  notice?: Notice;
-  /** Milliseconds until the next evaluation, if nothing changes before. */
-  againMs?: number;
-}
+import { AlertRule, isBlind, Notice } from './Finding';
 
 /** Multiple of the delay for an unknown status. */
 const LATER_DELAYS = 5;
@@ -51,40 +15,34 @@ const LATER_DELAYS = 5;
 const FILLING = 'healthy VolumeFilling';
 
 /**
- * Decides whether to notify the owners that an app has degraded or recovered, or
- * that a volume is filling up. There is no notification for:
+ * The app has degraded, or a volume is filling up. There is no finding for:
  *
  * - automatic recovery;
- * - a short-lived status;
  * - a status that is unknown only because the backend has just started or
  * cannot reach the cluster.
  */
-export function nextNotice(item: NoticeCase): NextNotice {
-  const { view, now, told } = item;
+export const statusAlert: AlertRule = ({ view, wasKnown, delayMs }, told) => {
   const { state, reason } = view.verdict;
   const value = `${state} ${reason}`;
-  if (value === told) return {};
-  if (state === 'healing') return {};
-  if (state === 'healthy' && !told && reason !== 'VolumeFilling') return {};
-  if (state === 'healthy' && told === FILLING && !hasSpace(view)) return {};
-  if (state === 'unknown' && (!item.wasKnown || isBlind(view))) return {};
-  if (told && state !== 'healthy' && isWorse(stateOf(told), state)) return {};
-
-  const againMs = dueAt(item) - Date.parse(now);
-  return againMs > 0 ? { againMs } : { notice: noticeOf(view, value) };
-}
-
-/** When a verdict has lasted long enough, in milliseconds since the epoch. */
-function dueAt(item: NoticeCase): number {
-  const { view, told, delayMs } = item;
-  const { state, reason } = view.verdict;
-  const since = Date.parse(item.since);
-  const reasonSince = Date.parse(item.reasonSince);
-  // After a notification, a new reason or a new state restarts the delay.
-  const isNews = (told && state !== 'healthy') || reason === 'VolumeFilling';
-  const start = isNews ? Math.max(since, reasonSince) : since;
-  return start + (state === 'unknown' ? LATER_DELAYS : 1) * delayMs;
-}
+  if (state === 'healing') return undefined;
+  if (state === 'healthy' && value !== FILLING)
+    return told && (told !== FILLING || hasSpace(view))
+      ? { delayMs, notice: noticeOf(view, value) }
+      : undefined;
+  if (state === 'unknown' && (!wasKnown || isBlind(view))) return undefined;
+  if (told && state !== 'healthy' && isWorse(stateOf(told), state))
+    return undefined;
+  return {
+    told: value,
+    // After a notification, a new reason restarts the delay too.
+    phase: told ? value : state,
+    delayMs: (state === 'unknown' ? LATER_DELAYS : 1) * delayMs,
+    notice: noticeOf(view, value),
+    ...(reason === 'VolumeLost' && {
+      existedAt: Date.parse(view.loss?.at ?? ''),
+    }),
+  };
+};
 
 /** A forecast also ends when growth pauses or samples are lost, which is no recovery. */
 function hasSpace({ identities }: AppView): boolean {
@@ -93,10 +51,6 @@ function hasSpace({ identities }: AppView): boolean {
   );
   const measured = claims.filter(it => it.usedPercent !== undefined);
   return measured.length > 0 && measured.every(hasRoom);
-}
-
-function isBlind({ notLive }: AppView): boolean {
-  return notLive.some(({ state }) => state === 'stale' || state === 'loading');
 }
 
 function stateOf(told: string): HealthState {
@@ -124,35 +78,70 @@ function noticeOf({ ref, verdict }: AppView, value: string): Notice {
       } as const)
     : { ...PRESENTATION[state], ...(podsOnly && { title: podsOnly }) };
   return {
-    ...((state !== 'healthy' || isWarning) && { told: value }),
     title: `${formatAppName(ref)} ${title}`,
     description: next ? `${sentence} ${next.sentence}` : sentence,
     severity,
   };
 }
 
-/**
- * The notification about a server certificate in its last 30 days. `told` is
- * the expiry, so each certificate is announced once.
- *
- * @internal
- */
-export function certificateNotice(
-  { ref, set, certificateExpiresAt: expiresAt }: AppView,
-  now: string,
-): (Required<Notice> & { repair?: 'renew-certificate' }) | undefined {
+/** A loss that the status does not report, because another replica may have the data. */
+export const lossAlert: AlertRule = ({ view, delayMs }, told) => {
+  const { ref, loss, verdict } = view;
+  const name = formatAppName(ref);
+  if (loss?.warning)
+    return {
+      // Restoring the newest of several losses leaves an earlier one, which is no news.
+      told: told && told > loss.at ? told : loss.at,
+      delayMs,
+      existedAt: Date.parse(loss.at),
+      notice: {
+        title: `${name} lost a volume`,
+        description: loss.warning,
+        severity: 'normal',
+      },
+    };
+  if (!told || loss || verdict.state !== 'healthy') return undefined;
+  return {
+    delayMs,
+    notice: {
+      title: `The lost volume of ${name} is no longer reported`,
+      description:
+        'It was restored, its loss was accepted, or its replica was removed.',
+      severity: 'low',
+    },
+  };
+};
+
+/** A server certificate is in its last 30 days. `told` is the expiry, so each certificate is announced once. */
+export const certificateAlert: AlertRule = ({ view, now }, told) => {
+  const { ref, set, certificateExpiresAt: expiresAt } = view;
   const leftMs = Date.parse(expiresAt ?? '') - Date.parse(now);
   // After expiry, the app's status notifies the owners.
-  if (!expiresAt || leftMs > RENEWAL_MS || leftMs <= 0) return undefined;
+  if (!expiresAt || leftMs <= 0) return undefined;
+  const subject = `The certificate of ${formatAppName(ref)}`;
+  if (leftMs > RENEWAL_MS)
+    return told
+      ? {
+          delayMs: 0,
+          notice: {
+            title: `${subject} is renewed`,
+            description: `It now expires at ${expiresAt}.`,
+            severity: 'low',
+          },
+        }
+      : undefined;
   return {
     told: expiresAt,
-    ...(set.isCreated && { repair: 'renew-certificate' }),
-    title: `The certificate of ${ref.namespace}/${ref.name} on ${ref.cluster} expires on ${expiresAt.slice(0, 10)}`,
-    description: `A Consul server's TLS certificate expires at ${expiresAt}. After that, a restarted server cannot rejoin. ${
-      set.isCreated
-        ? "Use Renew the certificate on the app's tab."
-        : 'Renew the certificate, then reload the servers.'
-    }`,
-    severity: 'normal',
+    delayMs: 0,
+    notice: {
+      ...(set.isCreated && { repair: 'renew-certificate' }),
+      title: `${subject} expires on ${expiresAt.slice(0, 10)}`,
+      description: `A Consul server's TLS certificate expires at ${expiresAt}. After that, a restarted server cannot rejoin. ${
+        set.isCreated
+          ? "Use Renew the certificate on the app's tab."
+          : 'Renew the certificate, then reload the servers.'
+      }`,
+      severity: 'normal',
+    },
   };
-}
+};

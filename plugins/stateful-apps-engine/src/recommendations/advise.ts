@@ -6,7 +6,6 @@ import {
   AdviceItem,
   AdviceReason,
   ANNOTATION_DISMISSED_RECOMMENDATIONS,
-  ANNOTATION_SNAPSHOTS,
   AppInputs,
   AppView,
   dataSurvival,
@@ -24,6 +23,7 @@ import {
 import { AssessContext } from '../status/context';
 import { createContext } from '../status/createContext';
 import { protectionOf } from '../status/protection/protectionOf';
+import { declaredTool } from '../status/protection/snapshotEvidence';
 import { adviseRecreation } from '../status/source/adviseRecreation';
 import { describeSource } from '../status/source/describeSource';
 import { findSource } from '../status/source/findSource';
@@ -167,7 +167,8 @@ function runChecks(subject: AdviceCase): {
 } {
   const findings: Array<AdviceFinding & { reason: AdviceReason }> = [];
   const notChecked: Advice['notChecked'] = [];
-  const dismissed = dismissedCodes(subject);
+  // A dismissal on the StatefulSet would hide every later loss.
+  const dismissed = dismissedCodes(subject).filter(it => it !== 'VolumeLost');
   // Stored annotations have this code, which `NoBackup` had for apps other than Consul.
   if (dismissed.includes('SingleCopy') && subject.kind !== 'consul')
     dismissed.push('NoBackup');
@@ -219,7 +220,7 @@ export function overviewOf(
   const isAccepted =
     dismissedCodes(subject).includes('SingleCopy') &&
     !open.some(it => it.reason === 'NoPersistence');
-  const tool = context.set.annotations[ANNOTATION_SNAPSHOTS];
+  const tool = declaredTool(context);
   const single =
     isAccepted || tool || subject.consul?.snapshotAgent
       ? undefined

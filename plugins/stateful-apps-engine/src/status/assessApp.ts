@@ -12,6 +12,7 @@ import {
 import { whatIsChecked } from './checked';
 import { AppCase } from './checks/app/AppCheck';
 import { assessVerdict } from './checks/app/assessVerdict';
+import { openLossOf } from './checks/app/volumeLost';
 import { assessIdentity } from './checks/identity/assessIdentity';
 import { IdentityCase, IdentityVerdict } from './checks/identity/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
@@ -36,6 +37,7 @@ import {
   podView,
 } from './views/identityViews';
 import { leftoverClaims } from './volumes/claimViews';
+import { lossBefore } from './volumes/findLosses';
 import { snapshotsView } from './volumes/snapshots';
 import { volumeViews } from './volumes/volumeViews';
 import { assessPages } from './web';
@@ -243,7 +245,11 @@ export function assessWithClock(
     const isUnchecked = view.verdict.checked === 'pods' && canLose;
     view.quorum = isUnchecked ? counts : members.quorum;
   }
-  const snapshots = snapshotsView(context);
+  const loss = openLossOf(context);
+  if (loss) view.loss = loss;
+  const snapshots = snapshotsView(context, it =>
+    Boolean(loss && lossBefore(context, it)),
+  );
   if (snapshots) view.snapshots = snapshots;
   if (inputs.siblings)
     view.siblings = inputs.siblings.map(({ name, ready }) => ({

@@ -138,6 +138,8 @@ describe('failure modes', () => {
       ...OUTAGE_MODES,
       // In majorityEmptied.test.ts.
       'MajorityEmptied',
+      // In losses.test.ts.
+      'VolumeLost',
       // In patroni.test.ts.
       'NoPrimary',
       'ReplicaNotFollowing',

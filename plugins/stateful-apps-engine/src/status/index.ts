@@ -27,3 +27,4 @@ export * from './volumes/snapshots';
 export * from './volumes/usage';
 export * from './waits/findWait';
 export * from './waits/temporaryPod';
+export { nextClaimLosses } from './volumes/findLosses';

@@ -27,6 +27,7 @@ import {
   LeftoverClaimsView,
   LogStreamMessage,
   HostConfirmation,
+  LossAcceptance,
   LogsView,
   NodesView,
   PreflightReport,
@@ -246,6 +247,13 @@ export interface StatefulAppsApi {
     id: string,
     options?: RequestOptions,
   ): Promise<RepairRun>;
+
+  /** Accepts the app's open data loss. Restores nothing. */
+  acceptLoss?(
+    ref: AppRef,
+    acceptance: LossAcceptance,
+    options?: RequestOptions,
+  ): Promise<void>;
 
   /** Confirms that hosts that a plan lists are permanently off. Approves nothing. */
   confirmHosts?(

@@ -18,6 +18,7 @@ import {
   ForecastQuestion,
   ForecastView,
   HostConfirmation,
+  LossAcceptance,
   LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
@@ -241,6 +242,19 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<RepairRun> {
     return this.#json(`GET ${REPAIR}`, { path: { ...ref, id } }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.acceptLoss} */
+  async acceptLoss(
+    ref: AppRef,
+    body: LossAcceptance,
+    options?: RequestOptions,
+  ): Promise<void> {
+    await this.#json(
+      `POST ${APP_PATH}/accepted-losses`,
+      { path: ref, body },
+      options,
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.confirmHosts} */

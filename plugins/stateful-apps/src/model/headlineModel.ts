@@ -24,7 +24,7 @@ export interface HeadlineModel {
 
 /** The command that gives up lost data. It stays behind its own button, below the restore. */
 export function acceptLossCommand({ verdict }: AppView): string | undefined {
-  return verdict.reason === 'RecreatedEmpty'
+  return verdict.reason === 'RecreatedEmpty' || verdict.reason === 'VolumeLost'
     ? verdict.next?.command
     : undefined;
 }

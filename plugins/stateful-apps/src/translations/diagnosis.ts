@@ -9,6 +9,9 @@ export const diagnosisMessages = {
   retry: 'Try again',
   openRun: 'Open the operation',
   acceptLoss: 'Accept the loss',
+  acceptLossWarning:
+    'The lost data stays lost, and is no longer reported. Retention can then delete the copies from before the loss.',
+  acceptLossNow: 'Continue without the lost data',
   acceptLossHelp: 'This command clears the status. It restores nothing.',
   probeEvidence: 'last probe output',
   probeOutput: 'Last probe output of {{pod}}:',

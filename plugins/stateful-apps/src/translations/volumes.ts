@@ -32,6 +32,7 @@ export const volumesMessages = {
     pending: 'Not ready',
     deleting: 'Being deleted',
     otherTool: 'from another tool',
+    afterLoss: 'taken after the loss',
     foreign: 'from an earlier StatefulSet of this name',
     restore: 'Restore',
     copy: 'Open a copy',

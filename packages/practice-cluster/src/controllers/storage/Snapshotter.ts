@@ -27,7 +27,10 @@ export class Snapshotter {
   /** Also creates the VolumeSnapshotClass `standard`. */
   start(): void {
     this.store.create('volumesnapshotclasses', {
-      metadata: { name: storageNames.className } as KubeObject['metadata'],
+      metadata: {
+        name: storageNames.className,
+        annotations: { 'stateful-apps.io/copy-location': 'storage' },
+      } as unknown as KubeObject['metadata'],
       driver: storageNames.provisioner,
       deletionPolicy: 'Delete',
     });

@@ -70,6 +70,14 @@ export class DefaultBackupRepository implements BackupRepository {
         files.readSnapshot({ id, app, file }, signal),
         { isUpload },
       );
+      const earlier = await this.#withRenamed(app, backup.setUid);
+      // A download that is uploaded again has the same data, or lacks it.
+      const { afterLossAt, isDuringLoss } =
+        (isUpload &&
+          earlier.find(
+            it => it.snapshot.sha256 === summary.sha256 && it.afterLossAt,
+          )) ||
+        backup;
       const manifest = withoutUndefined<BackupManifest>({
         format: 1,
         id,
@@ -96,10 +104,10 @@ export class DefaultBackupRepository implements BackupRepository {
         },
         file,
         counts: summary.counts,
-        afterLossAt: backup.afterLossAt,
-        isDuringLoss: backup.isDuringLoss,
+        afterLossAt,
+        isDuringLoss,
+        isOfUnhealthyApp: backup.isOfUnhealthyApp,
       });
-      const earlier = await this.#withRenamed(app, backup.setUid);
       const beforeDrop = backupBeforeDrop(manifest, earlier, backup.restoredAt);
       if (beforeDrop) manifest.beforeDrop = beforeDrop;
       await files.writeManifest(manifest, signal);

@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
+import { groupBy } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../lib/clock';
 import { BackupFiles, storeError } from './BackupFiles';
@@ -105,31 +106,54 @@ export class StoreMonitor {
   }
 
   async warnings(app: AppRef): Promise<string[]> {
-    const { index, keys, sharing, store } = this.#options;
+    const { index, sharing, store } = this.#options;
     await this.indexed();
-    const found = new Map<Problem, string[]>();
-    const add = (problem: Problem, id: string) => {
-      if (!found.has(problem)) found.set(problem, []);
-      found.get(problem)!.push(id);
-    };
-    for (const state of ['missing', 'damaged'] as const) {
-      for (const { id } of await index.list(app, state)) add(state, id);
-    }
-    for (const { id, file } of await index.list(app, 'verified')) {
-      if (!keys.has(file.recipient)) add('key-removed', id);
-    }
     const folder = appFolder(app);
-    for (const finding of this.#findings) {
-      if (finding.folder === folder) add(finding.problem, finding.id);
-    }
+    const found = [
+      ...(await this.#unusable(app, await index.list(app, 'verified'))),
+      ...this.#findings.filter(it => it.folder === folder),
+    ];
     const isScanning = this.#scannedAt === undefined && !this.#error;
     return [
       await sharing?.warning(),
       isScanning
         ? `The backup store ${store.location} is still being scanned, so the list can be incomplete.`
         : this.#error,
-      ...[...found].map(([problem, ids]) => describe(problem, ids)),
+      ...describeAll(found),
     ].filter(warning => warning !== undefined);
+  }
+
+  /** The backups of a StatefulSet that were verified, and are now gone or unreadable. */
+  async lostBackups(
+    app: AppRef,
+    setUid: string,
+    verified: readonly BackupManifest[],
+  ): Promise<{ id: string; message: string } | undefined> {
+    const lost = (await this.#unusable(app, verified)).filter(
+      it => it.setUid === setUid && it.trigger !== 'upload',
+    );
+    const id = lost
+      .map(it => it.id)
+      .sort()
+      .at(-1);
+    return id ? { id, message: describeAll(lost).join(' ') } : undefined;
+  }
+
+  async #unusable(
+    app: AppRef,
+    verified: readonly BackupManifest[],
+  ): Promise<Array<BackupManifest & { problem: Problem }>> {
+    const { index, keys } = this.#options;
+    const marked = (backups: BackupManifest[], problem: Problem) =>
+      backups.map(it => ({ ...it, problem }));
+    return [
+      ...marked(await index.list(app, 'missing'), 'missing'),
+      ...marked(await index.list(app, 'damaged'), 'damaged'),
+      ...marked(
+        verified.filter(it => !keys.has(it.file.recipient)),
+        'key-removed',
+      ),
+    ];
   }
 
   /** Describes the backups that this installation never prunes. */
@@ -176,11 +200,15 @@ export class StoreMonitor {
   }
 }
 
-function describe(problem: Problem, ids: string[]): string {
-  const [text, fix] = PROBLEMS[problem];
-  const subject =
-    ids.length === 1
-      ? `Backup ${ids[0]} is`
-      : `${ids.length} backups, such as ${ids[0]}, are`;
-  return `${subject} ${text}. ${fix}`;
+function describeAll(found: Array<{ problem: Problem; id: string }>): string[] {
+  return groupBy(found, it => it.problem).map(
+    ({ 0: { problem, id }, length }) => {
+      const [text, fix] = PROBLEMS[problem];
+      const subject =
+        length === 1
+          ? `Backup ${id} is`
+          : `${length} backups, such as ${id}, are`;
+      return `${subject} ${text}. ${fix}`;
+    },
+  );
 }

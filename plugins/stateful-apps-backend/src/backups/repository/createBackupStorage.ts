@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Config } from '@backstage/config';
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { RetentionPolicy } from '@stateful-apps/engine/backups';
 import { Knex } from 'knex';
@@ -25,6 +25,11 @@ export interface BackupStorage {
   storeError?: string;
   /** Problems of the store that concern every app's backups. */
   storeWarnings(): Promise<string[]>;
+  /** Why no backup in the store can be relied on. */
+  fault(): Promise<string | undefined>;
+  /** Whether a configured key opens a backup. */
+  isReadable(backup: BackupManifest): boolean;
+  lostBackups: StoreMonitor['lostBackups'];
   /** The largest snapshot that `save` accepts. */
   maxBytes: number;
   /** Problems of the store that put this app's backups at risk. */
@@ -83,6 +88,9 @@ export async function createBackupStorage(options: {
       [await sharing?.warning(), await monitor.describeFound()].filter(
         it => it !== undefined,
       ),
+    fault: async () => storeError ?? sharing?.warning(),
+    isReadable: backup => keys.has(backup.file.recipient),
+    lostBackups: (...parameters) => monitor.lostBackups(...parameters),
     maxBytes,
     warnings: app => monitor.warnings(app),
     maintain: () => monitor.maintain(),

@@ -10,7 +10,7 @@ import { isDuringLoss, lossBeforeBackup } from '@stateful-apps/engine/backups';
 import { randomUUID } from 'node:crypto';
 import { AppLookup } from '../../status/AppLookup';
 import { AppRecord } from '../../status/AppStore';
-import { BackupSettings, whyDisabled } from '../settings';
+import { BackupSettings, scheduleOf, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { StoredRun } from './BackupRuns';
 import { BackupSlot } from './BackupSlots';
@@ -35,6 +35,8 @@ export class BackupRunner implements BackupTaker {
       snapshots: LiveSnapshots;
       repository: BackupRepository;
       storeError?: string;
+      /** Set if this database is a copy, whose backups may be another installation's. */
+      whyNotOwner?: string;
       tracker: RunTracker;
       repairs: RepairActivity;
       ownersOf: (record: AppRecord) => Promise<string[]>;
@@ -95,8 +97,15 @@ export class BackupRunner implements BackupTaker {
 
   /** Deletes the backups that retention does not keep and nothing is using. Never throws. */
   async prune(ref: AppRef): Promise<void> {
-    const { repository, repairs, rehearsing } = this.options;
+    const { settings, apps, repository, repairs, rehearsing, whyNotOwner } =
+      this.options;
     try {
+      // The default in place of an invalid schedule may be more frequent, and would displace backups.
+      if (
+        whyNotOwner ??
+        scheduleOf(settings, apps.record(ref).statefulSet)?.error
+      )
+        return;
       const restoring = (await repairs.running()).flatMap(({ request }) =>
         request.repair === 'restore' ? [request.backup] : [],
       );
@@ -143,7 +152,19 @@ export class BackupRunner implements BackupTaker {
       earlier,
     );
     return repository.save(
-      { app: ref, setUid, owners, trigger, createdBy, createdAt, ...source },
+      {
+        ...{
+          app: ref,
+          setUid,
+          owners,
+          trigger,
+          createdBy,
+          createdAt,
+          ...source,
+        },
+        isOfUnhealthyApp:
+          record.assessed.verdict.state === 'needs-person' || undefined,
+      },
       await slot.transfer(bytes),
       { signal },
     );

@@ -7,10 +7,10 @@ import { nextBackupAttempt } from '@stateful-apps/engine/backups';
 import { Clock } from '../../lib/clock';
 import { OutageLog } from '../../lib/database/OutageLog';
 import { AppRecord, AppStore } from '../../status/AppStore';
-import { BackupMonitor, Reading } from './BackupMonitor';
 import { BackupRuns, StoredRun } from './BackupRuns';
 import { BackupSlots } from './BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';
+import { BackupStatuses, Reading } from './BackupStatuses';
 import { isOfSet, RepairActivity } from './RepairActivity';
 import { RunTracker } from './RunTracker';
 
@@ -65,7 +65,7 @@ export class BackupScheduler {
       strategies: readonly BackupStrategy[];
       store: AppStore;
       tracker: RunTracker;
-      monitor: BackupMonitor;
+      statuses: BackupStatuses;
       slots: BackupSlots;
       runs: BackupRuns;
       states: BackupStates;
@@ -95,7 +95,6 @@ export class BackupScheduler {
     this.#cancel();
     this.#unsubscribe();
     await this.#ticking;
-    await this.options.monitor.stop();
   }
 
   /** Runs a tick now, or right after the current one. */
@@ -122,7 +121,7 @@ export class BackupScheduler {
   }
 
   async #tick(): Promise<void> {
-    const { strategies, store, states, repairs, tracker, monitor } =
+    const { strategies, store, states, repairs, tracker, statuses, clock } =
       this.options;
     const abandoned = await tracker.failAbandoned();
     for (const strategy of strategies) await strategy.prepare?.(abandoned);
@@ -151,12 +150,13 @@ export class BackupScheduler {
       };
       try {
         const state = await strategy.poll(turn);
-        monitor.observe(record, state, await strategy.read(turn, state));
+        const reading = await strategy.read(turn, state);
+        statuses.set(record.view.ref, set.setUid, reading, clock.elapsed());
       } catch (error) {
         errors.push(error);
       }
     }
-    monitor.retain(apps.map(it => it.record));
+    statuses.retain(new Set(apps.map(it => it.key)));
     if (errors.length > 0) throw errors[0];
   }
 

@@ -25,12 +25,6 @@ export interface BackupState {
   rehearsal_due_at: string | null;
   last_run_id: string | null;
   last_error: string | null;
-  /** The problem that the owners were notified of, from `withDelivery`. */
-  notified: string | null;
-  /** When they were notified. It names the incident. */
-  notified_at: string | null;
-  /** The `since` of the latest drop in keys that the owners were notified of, from `withDelivery`. */
-  notified_drop: string | null;
   /** When the last scheduled VolumeSnapshot set was started. It names the set. */
   set_started_at: string | null;
   /** The run of that set, until the set is ready or its unready snapshots are gone. */
@@ -44,9 +38,6 @@ const EMPTY: BackupState = {
   rehearsal_due_at: null,
   last_run_id: null,
   last_error: null,
-  notified: null,
-  notified_at: null,
-  notified_drop: null,
   set_started_at: null,
   open_set_run_id: null,
 };

@@ -1,5 +1,6 @@
 import {
   AppRef,
+  LossKind,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -8,33 +9,47 @@ import {
   SnapshotScheduleInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { ScheduleReport } from '@stateful-apps/engine/notifications';
 import { isDeepStrictEqual } from 'node:util';
+import { AppRecord } from '../../status/AppStore';
 import { BackupLookup } from '../../status/sources';
 import { BackupSettings, isActive, scheduleOf, whyDisabled } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from '../volumes/settings';
 
 export type KnownStatus = Omit<
   NonNullable<AppInputs['backups']>,
-  'isScheduled'
+  'isScheduled' | 'error'
 > &
   Pick<SnapshotScheduleInputs, 'lastError' | 'unsupported'>;
 
+/** The status of an app's backups or scheduled snapshots. */
+export interface Reading {
+  known: KnownStatus;
+  /** For its owners' alerts. Absent if no schedule applies, or its status is unknown. */
+  report?: ScheduleReport;
+}
+
 /** The last known status of each app's backups or scheduled snapshots, for its live view. */
 export class BackupStatuses implements BackupLookup {
-  readonly #known = new Map<string, { setUid: string; known: KnownStatus }>();
-  readonly #checkedAt = new Map<string, number>();
+  readonly #readings = new Map<
+    string,
+    Reading & { setUid: string; checkedAt: number }
+  >();
   readonly #listeners = new Set<(ref: AppRef) => void>();
 
   constructor(
     private readonly settings: BackupSettings,
     private readonly snapshotSettings?: SnapshotSettings,
+    readonly mustSurvive?: readonly LossKind[],
   ) {}
 
   of(ref: AppRef, set: StatefulSetFacts): AppInputs['backups'] {
     if (whyDisabled(this.settings, ref, set)) return undefined;
+    const schedule = scheduleOf(this.settings, set);
     return {
-      ...this.#knownOf(ref, set),
-      isScheduled: isActive(scheduleOf(this.settings, set)),
+      ...this.#readingOf(ref, set)?.known,
+      isScheduled: isActive(schedule),
+      ...(schedule?.error && { error: schedule.error }),
     };
   }
 
@@ -57,35 +72,38 @@ export class BackupStatuses implements BackupLookup {
     return {
       ...written,
       maxSets: last + daily + weekly,
-      ...this.#knownOf(ref, set),
-      ...(schedule.parsed.type === 'invalid'
-        ? { state: 'invalid', error: schedule.parsed.error }
+      ...this.#readingOf(ref, set)?.known,
+      ...(schedule.error
+        ? { state: 'invalid', error: schedule.error }
         : { state: 'active' }),
     };
   }
 
-  /** When the status was last read from the database, by `Clock.elapsed`. */
-  checkedAt(ref: AppRef): number | undefined {
-    return this.#checkedAt.get(stringifyAppRef(ref));
+  reportOf({ view, statefulSet }: AppRecord): ScheduleReport | undefined {
+    return this.#readingOf(view.ref, statefulSet)?.report;
   }
 
-  set(
-    ref: AppRef,
-    setUid: string,
-    known: KnownStatus,
-    checkedAt: number,
-  ): void {
+  /** When the status was last read from the database, by `Clock.elapsed`. */
+  checkedAt(ref: AppRef): number | undefined {
+    return this.#readings.get(stringifyAppRef(ref))?.checkedAt;
+  }
+
+  set(ref: AppRef, setUid: string, reading: Reading, checkedAt: number): void {
     const key = stringifyAppRef(ref);
-    this.#checkedAt.set(key, checkedAt);
-    const before = this.#known.get(key) ?? { setUid, known: {} };
-    if (isDeepStrictEqual(before, { setUid, known })) return;
-    this.#known.set(key, { setUid, known });
+    const before = this.#readings.get(key) ?? { setUid, known: {} };
+    this.#readings.set(key, { ...reading, setUid, checkedAt });
+    if (
+      before.setUid === setUid &&
+      isDeepStrictEqual(before.known, reading.known)
+    )
+      return;
     for (const listener of this.#listeners) listener(ref);
   }
 
-  forget(ref: AppRef): void {
-    this.#known.delete(stringifyAppRef(ref));
-    this.#checkedAt.delete(stringifyAppRef(ref));
+  /** Forgets every app but these. */
+  retain(keys: ReadonlySet<string>): void {
+    for (const key of this.#readings.keys())
+      if (!keys.has(key)) this.#readings.delete(key);
   }
 
   subscribe(listener: (ref: AppRef) => void): () => void {
@@ -93,8 +111,8 @@ export class BackupStatuses implements BackupLookup {
     return () => this.#listeners.delete(listener);
   }
 
-  #knownOf(ref: AppRef, set: StatefulSetFacts): KnownStatus {
-    const entry = this.#known.get(stringifyAppRef(ref));
-    return entry?.setUid === appUidOf(set) ? entry.known : {};
+  #readingOf(ref: AppRef, set: StatefulSetFacts): Reading | undefined {
+    const entry = this.#readings.get(stringifyAppRef(ref));
+    return entry?.setUid === appUidOf(set) ? entry : undefined;
   }
 }

@@ -4,31 +4,39 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { backupStatusOf, findMissingData } from '@stateful-apps/engine/backups';
+import { ScheduleReport } from '@stateful-apps/engine/notifications';
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../status/AppStore';
 import { InputsSource } from '../../status/sources';
+import { BackupStorage } from '../repository/createBackupStorage';
 import { BackupSettings, scheduleOf } from '../settings';
-import { BackupRepository } from '../types';
-import { Reading } from './BackupMonitor';
 import { BackupState } from './BackupStates';
+import { Reading } from './BackupStatuses';
+import { isOutdated } from './dueTimes';
 
 /** The list also changes without a run: a file is found damaged, or found again after a database loss. */
 const RELIST_MS = 60_000;
+
+/** What the store has of an app. */
+interface Stored {
+  /** Only those that a configured key opens, newest first. */
+  backups: BackupManifest[];
+  lost?: ScheduleReport['lost'];
+  /** Why no backup in the store can be relied on. */
+  fault?: string;
+}
 
 /** Derives the status of a Consul app's backups. */
 export class ConsulStatus {
   readonly #listed = new Map<
     string,
-    { version: string; at: number; backups: BackupManifest[] }
+    Stored & { version: string; at: number }
   >();
 
   constructor(
     private readonly options: {
       settings: BackupSettings;
-      repository: BackupRepository;
-      storeError?: string;
-      /** Whether one alert to the administrators stands for those of all apps. */
-      isAlerted: () => boolean;
+      storage: BackupStorage;
       inputs: InputsSource;
       clock: Clock;
     },
@@ -40,11 +48,11 @@ export class ConsulStatus {
     state: BackupState,
     visible: readonly BackupManifest[],
   ): Promise<BackupStatus> {
-    const all = await this.options.repository.listWithRenamed(
-      record.view.ref,
-      appUidOf(record.statefulSet),
+    const { status } = this.#reportOf(
+      record,
+      state,
+      await this.#stored(record),
     );
-    const status = this.#statusOf(record, state, all);
     const id = status.missingData?.backupId;
     return visible.some(it => it.id === id) ? status : forAnyViewer(status);
   }
@@ -54,64 +62,127 @@ export class ConsulStatus {
     record: AppRecord,
     state: BackupState,
   ): Promise<Reading> {
-    const { settings, repository, storeError, clock } = this.options;
-    const uid = appUidOf(record.statefulSet);
-    const version = `${uid} ${state.last_run_id}`;
-    const at = clock.elapsed();
-    let listed = this.#listed.get(key);
-    if (listed?.version !== version || at - listed.at >= RELIST_MS) {
-      const backups = await repository.listWithRenamed(record.view.ref, uid);
-      listed = { version, at, backups };
-      this.#listed.set(key, listed);
-    }
-    const status = forAnyViewer(this.#statusOf(record, state, listed.backups));
-    const oldestAt = ownBackups(record, listed.backups).at(-1)?.createdAt;
-    const known = { status, oldestAt };
-    if (this.options.isAlerted()) return { known };
-    const alert = {
+    const stored = await this.#cached(key, record, state);
+    const report = this.#reportOf(record, state, stored);
+    const status = forAnyViewer(report.status);
+    const known = {
       status,
-      schedule: scheduleOf(settings, record.statefulSet),
-      error: storeError ?? state.last_error ?? undefined,
-      dueAt: state.backup_due_at ?? undefined,
+      oldestAt: ownBackups(record, stored.backups).at(-1)?.createdAt,
+      location: this.options.storage.store.copyLocation,
+      ...(report.isLost && { lastError: 'its file is gone or unreadable' }),
     };
-    return { known, alert };
+    return { known, report: { ...report, status } };
+  }
+
+  /** Whether the backup that the schedule took last is gone or unreadable. */
+  async isOwed(
+    key: string,
+    record: AppRecord,
+    state: BackupState,
+  ): Promise<boolean> {
+    const schedule = scheduleOf(this.options.settings, record.statefulSet);
+    const lacks = ({ backups }: Stored) =>
+      isOutdated(
+        schedule,
+        takenBackups(record, backups)[0]?.createdAt,
+        state.backup_due_at,
+      );
+    // The cached list can be from just before a run has finished.
+    return (
+      lacks(await this.#cached(key, record, state)) &&
+      lacks(await this.#stored(record))
+    );
   }
 
   forget(key: string): void {
     this.#listed.delete(key);
   }
 
-  #statusOf(
+  async #cached(
+    key: string,
     record: AppRecord,
     state: BackupState,
-    backups: readonly BackupManifest[],
-  ): BackupStatus {
-    const { settings, storeError, inputs, clock } = this.options;
+  ): Promise<Stored> {
+    const version = `${appUidOf(record.statefulSet)} ${state.last_run_id}`;
+    const at = this.options.clock.elapsed();
+    const listed = this.#listed.get(key);
+    if (listed?.version === version && at - listed.at < RELIST_MS)
+      return listed;
+    const stored = await this.#stored(record);
+    this.#listed.set(key, { ...stored, version, at });
+    return stored;
+  }
+
+  async #stored({ view: { ref }, statefulSet }: AppRecord): Promise<Stored> {
+    const { storage } = this.options;
+    const uid = appUidOf(statefulSet);
+    const all = await storage.repository.listWithRenamed(ref, uid);
+    return {
+      backups: all.filter(storage.isReadable),
+      lost: await storage.lostBackups(ref, uid, all),
+      fault: await storage.fault(),
+    };
+  }
+
+  #reportOf(
+    record: AppRecord,
+    state: BackupState,
+    { backups, lost, fault }: Stored,
+  ): ScheduleReport & { isLost: boolean } {
+    const { settings, inputs, clock } = this.options;
     const { view, statefulSet } = record;
+    const schedule = scheduleOf(settings, statefulSet);
+    const lastAt = ownBackups(record, backups)[0]?.createdAt;
+    const dueAt = state.backup_due_at ?? undefined;
+    const isBehind = isOutdated(schedule, lastAt, state.backup_due_at);
+    // The ID of a backup begins with its time.
+    const isLost =
+      lost !== undefined &&
+      lost.id > (takenBackups(record, backups)[0]?.id ?? '');
+    const error =
+      fault ?? state.last_error ?? (isLost ? lost.message : undefined);
     const status = backupStatusOf({
-      lastAt: ownBackups(record, backups)[0]?.createdAt,
-      hasLastRunFailed: storeError !== undefined || state.last_error !== null,
-      dueAt: state.backup_due_at ?? undefined,
-      isScheduleInvalid:
-        scheduleOf(settings, statefulSet)?.parsed.type === 'invalid',
+      lastAt,
+      isOutdated: isBehind,
+      hasLastRunFailed: error !== undefined,
+      dueAt,
+      isScheduleInvalid: schedule?.error !== undefined,
       now: clock.now(),
     });
     const raft = inputs.inputsOf(view.ref)?.raft;
     const facts = { statefulSet, raft, now: isoTime(clock) };
     const missingData = findMissingData(facts, backups);
-    return missingData ? { ...status, missingData } : status;
+    return {
+      status: missingData ? { ...status, missingData } : status,
+      ...{
+        noun: 'backup',
+        invalid: schedule?.error,
+        error,
+        dueAt,
+        lost,
+        isLost,
+      },
+    };
   }
 }
 
-/** Uploads, and backups of an emptied cluster or an earlier StatefulSet, do not protect the app's data. */
-function ownBackups(
+/** The backups that were taken of this StatefulSet. */
+function takenBackups(
   { statefulSet }: AppRecord,
   backups: readonly BackupManifest[],
 ): BackupManifest[] {
   return backups.filter(
-    ({ setUid, trigger, isDuringLoss }) =>
-      setUid === appUidOf(statefulSet) && trigger !== 'upload' && !isDuringLoss,
+    ({ setUid, trigger }) =>
+      setUid === appUidOf(statefulSet) && trigger !== 'upload',
   );
+}
+
+/** Uploads, and backups of an emptied cluster or an earlier StatefulSet, do not protect the app's data. */
+function ownBackups(
+  record: AppRecord,
+  backups: readonly BackupManifest[],
+): BackupManifest[] {
+  return takenBackups(record, backups).filter(it => !it.isDuringLoss);
 }
 
 /** Omits the ID of an earlier StatefulSet's backup, which can be another owner's. */

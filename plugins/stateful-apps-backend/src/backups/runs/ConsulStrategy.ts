@@ -5,6 +5,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { survivingServers } from '@stateful-apps/engine/backups';
+import { isInOutage } from '@stateful-apps/engine/notifications';
 import { Clock, isoTime } from '../../lib/clock';
 import { nextDueAt } from '../../lib/schedule';
 import { AppRecord } from '../../status/AppStore';
@@ -12,11 +13,11 @@ import { InputsSource } from '../../status/sources';
 import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupSettings, scheduleOf, whyDisabled } from '../settings';
 import { BackupRepository } from '../types';
-import { Reading } from './BackupMonitor';
 import { BackupRunner } from './BackupRunner';
 import { StoredRun } from './BackupRuns';
 import { BackupStrategy, Turn } from './BackupScheduler';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';
+import { Reading } from './BackupStatuses';
 import { ConsulStatus } from './ConsulStatus';
 import { dueAfter, syncDueTime } from './dueTimes';
 import { isOfSet, RepairActivity, RepairSummary } from './RepairActivity';
@@ -106,12 +107,25 @@ export class ConsulStrategy implements BackupStrategy {
       );
     const outage = this.#outageOf(record);
     if (outage) await attempt('quorum-lost', outage);
+    // Any other backup needs a leader.
+    if (isInOutage(record.assessed) && this.#lacksLeader(record)) return state;
     const repair = this.#repaired.find(it => isOfSet(it, set));
     if (repair) await attempt('after-repair', `repair:${repair.id}`);
     await this.#rehearseIfDue(record, state);
 
     const dueAt = state.backup_due_at;
-    if (!schedule || !dueAt || dueAt > isoTime(clock)) return state;
+    if (!schedule || !dueAt) return state;
+    const now = isoTime(clock);
+    if (dueAt > now) {
+      if (!(await this.options.status.isOwed(turn.key, record, state)))
+        return state;
+      await states.update(
+        set,
+        { backup_due_at: now },
+        { backup_due_at: dueAt },
+      );
+      return states.get(set);
+    }
     const isFirst = state.last_run_id === null;
     const hasWaited = clock.now() - Date.parse(dueAt) > FORMING_MS;
     if (isFirst && !hasWaited && this.#lacksLeader(record)) return state;

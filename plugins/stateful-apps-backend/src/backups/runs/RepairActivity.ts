@@ -1,6 +1,15 @@
-import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
-import { SERVICE_PREFIX } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  AppRef,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  parseBackupSchedule,
+  SERVICE_PREFIX,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
+import { appColumns } from '../../lib/database/queries';
+import { AppRecord } from '../../status/AppStore';
 import { SetKey } from './BackupStates';
 
 /** A repair, without its plan and steps. */
@@ -44,6 +53,22 @@ export class RepairActivity {
         (request.repair === 'restore' &&
           request.keys === undefined &&
           request.prefix === undefined),
+    );
+  }
+
+  /** Whether the app's schedule is off, and the last run that set it turned it off. */
+  async hasTurnedOffSchedule({
+    view,
+    statefulSet,
+  }: AppRecord): Promise<boolean> {
+    const isOff = (text = '') => parseBackupSchedule(text).type === 'off';
+    if (!isOff(statefulSet.annotations[ANNOTATION_BACKUP_SCHEDULE]))
+      return false;
+    const done = await read(this.#done().where(appColumns(view.ref)));
+    return isOff(
+      done.flatMap(({ request }) =>
+        request.repair === 'set-schedule' ? request.schedule : [],
+      )[0],
     );
   }
 

@@ -48,10 +48,10 @@ describe.each(databases.eachSupportedId())('backup runs in %s', id => {
     const states = new BackupStates(await open(), new ManualClock());
     const changed = await Promise.all(
       [1, 2, 3].map(() =>
-        states.update(set, { notified: 'failed' }, { notified: null }),
+        states.update(set, { last_error: 'failed' }, { last_error: null }),
       ),
     );
     expect(changed.filter(Boolean)).toHaveLength(1);
-    expect((await states.all())(set).notified).toBe('failed');
+    expect((await states.all())(set).last_error).toBe('failed');
   });
 });

@@ -47,3 +47,31 @@ export function dueAfter(
   const delay = Date.parse(startedAt) - Date.parse(dueAt);
   return nextDueAt(parsed, Date.parse(delay <= ON_TIME_MS ? dueAt : startedAt));
 }
+
+/** A copy can be dated this long before its run, because the storage has its own clock. */
+const SKEW_MS = 15 * 60_000;
+
+/** Each tick asks for every app, and a cron expression is slow to evaluate. */
+const promised = new Map<string, string>();
+
+/**
+ * Whether the newest copy is older than the schedule promises, because a later
+ * one is gone, or because the schedule is new.
+ */
+export function isOutdated(
+  schedule: Schedule | undefined,
+  newestAt: string | undefined,
+  dueAt: string | null,
+): boolean {
+  if (!isActive(schedule) || !dueAt) return false;
+  if (!newestAt) return true;
+  const key = `${JSON.stringify(schedule.parsed)} ${newestAt}`;
+  if (!promised.has(key)) {
+    if (promised.size >= 10_000) promised.clear();
+    promised.set(
+      key,
+      nextDueAt(schedule.parsed, Date.parse(newestAt) + SKEW_MS),
+    );
+  }
+  return promised.get(key)! < dueAt;
+}

@@ -241,8 +241,8 @@ export class DefaultBackupService implements BackupService {
   ): BackupsView['schedule'] {
     const schedule = scheduleOf(this.options.settings, record.statefulSet);
     if (!schedule) return undefined;
-    const { text, source, parsed } = schedule;
-    if (parsed.type === 'invalid') return { text, source, error: parsed.error };
+    const { text, source } = schedule;
+    if (schedule.error) return { text, source, error: schedule.error };
     const isRunning = isActive(schedule) && !this.options.storage.storeError;
     const dueAt = isRunning ? state.backup_due_at : null;
     return { text, source, nextAt: dueAt ?? undefined };

@@ -28,9 +28,13 @@ export interface S3StoreOptions {
   client: S3ClientConfig;
 }
 
+/** The name of a Service, or the backend's own host. */
+const IN_CLUSTER = /^[^.]+$|\.svc(\.|$)|^127\./;
+
 /** Stores backups in a bucket of Amazon S3 or of a compatible service. */
 export class S3BackupStore implements BackupStore {
   readonly location: string;
+  readonly copyLocation: 'storage' | 'remote';
   readonly #client: S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
@@ -41,6 +45,8 @@ export class S3BackupStore implements BackupStore {
     this.#prefix = bucketRootPath && `${bucketRootPath}/`;
     this.#sse = sse;
     this.location = `s3://${bucketName}/${this.#prefix}`;
+    const { hostname = '' } = URL.parse(String(client.endpoint)) ?? {};
+    this.copyLocation = IN_CLUSTER.test(hostname) ? 'storage' : 'remote';
     this.#client = new S3Client({
       customUserAgent: 'backstage-stateful-apps',
       requestHandler: { connectionTimeout: 10_000, socketTimeout: 120_000 },

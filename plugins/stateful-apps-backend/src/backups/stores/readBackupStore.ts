@@ -1,7 +1,9 @@
 import { Config } from '@backstage/config';
 import { DefaultAwsCredentialsManager } from '@backstage/integration-aws-node';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
-import { isAbsolute } from 'node:path';
+import { existsSync, statfsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, isAbsolute } from 'node:path';
 import { LocalBackupStore } from './LocalBackupStore';
 import { S3BackupStore } from './S3BackupStore';
 
@@ -12,8 +14,35 @@ const KEY = 'statefulApps.backups.store';
 /** Where 0.9.0 and earlier stored backups if no directory was set. */
 const FORMER_DEFAULT = 'stateful-apps-backups';
 
+/** The file systems that end with their container or host, by `statfs` type. */
+const EPHEMERAL = new Map([
+  [0x794c7630, 'overlayfs'],
+  [0x01021994, 'tmpfs'],
+  [0x858458f6, 'ramfs'],
+]);
+
+/** The name of a directory's file system, if it is ephemeral. The directory need not exist yet. */
+function ephemeralType(directory: string): string | undefined {
+  return existsSync(directory)
+    ? EPHEMERAL.get(statfsSync(directory).type)
+    : ephemeralType(dirname(directory));
+}
+
+function whyNotPersistent(directory: string | undefined): string | undefined {
+  if (!directory) return `${KEY} is not set`;
+  if (!isAbsolute(directory)) return `${KEY}.directory is not an absolute path`;
+  const type = ephemeralType(directory);
+  // A developer's whole checkout can be in a container.
+  const isUsual =
+    ['development', 'test'].includes(process.env.NODE_ENV ?? '') &&
+    [process.cwd(), tmpdir()].some(it => ephemeralType(it) === type);
+  return type && !isUsual
+    ? `${KEY}.directory is on ${type}, which is lost with the container`
+    : undefined;
+}
+
 /**
- * The store of `statefulApps.backups.store`. Without a bucket or an absolute
+ * The store of `statefulApps.backups.store`. Without a bucket or a persistent
  * directory, `error` is set, and `store` is where earlier releases put backups.
  */
 export function readBackupStore(config: Config): {
@@ -34,10 +63,8 @@ export function readBackupStore(config: Config): {
   }
   const directory = optionalText(config, 'directory');
   const store = new LocalBackupStore(directory ?? FORMER_DEFAULT);
-  if (directory && isAbsolute(directory)) return { store };
-  const cause = directory
-    ? `${KEY}.directory is not an absolute path`
-    : `${KEY} is not set`;
+  const cause = whyNotPersistent(directory);
+  if (!cause) return { store };
   return {
     store,
     error: `No backups are taken, because ${cause}. Before you redeploy, copy any backups in ${store.location} to persistent storage. Then set ${KEY}.directory to its absolute path, or set ${KEY}.type to awsS3 for a bucket. See dist-packages/docs/backup-restore.md#set-up-backups.`,

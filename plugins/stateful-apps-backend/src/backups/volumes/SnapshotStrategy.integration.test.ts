@@ -94,7 +94,7 @@ it.each(['request', 'response'])(
   },
 );
 
-it('starts no set during an upload, and gives that up after a day', async () => {
+it('starts no set during an upload, until it is a day late', async () => {
   rig = await ScheduleRig.start();
   const app = rig.addApp('2d');
   app.driver = 'uploads';
@@ -103,7 +103,10 @@ it('starts no set during an upload, and gives that up after a day', async () => 
   expect(setsOf(app)).toEqual(['auto-20270105-1000']);
   expect(titles()).toEqual([]);
   await rig.repeat(3, 2 * HOUR);
-  expect(setsOf(app)).toEqual([expect.stringContaining('20270106')]);
+  expect(setsOf(app)).toEqual([
+    'auto-20270105-1000',
+    expect.stringContaining('20270106'),
+  ]);
   expect(titles()).toEqual([FAILED]);
 });
 
@@ -149,7 +152,10 @@ it('alerts nobody under the default schedule if unreadable storage never takes a
   expect(titles()).toEqual([]);
   app.driver = 'works';
   await rig.repeat(5, 21 * MINUTE);
-  expect(rig.protectionOf(app).state).toBe('protected');
+  expect(rig.protectionOf(app)).toMatchObject({
+    state: 'unknown',
+    reason: expect.stringContaining('unknown which losses they survive'),
+  });
 });
 
 it('fails the default schedule once another workload mounts a PVC that it saved', async () => {

@@ -1,9 +1,11 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { backupStatusOf } from '@stateful-apps/engine/backups';
 import {
   knowsSnapshots,
   outcomeOfSet,
   planScheduledSet,
+  retrySpacingMs,
   ScheduledSetPlan,
   scheduledSets,
   SET_SPACING_MS,
@@ -12,12 +14,12 @@ import {
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../status/AppStore';
 import { InputsSource } from '../../status/sources';
-import { Reading } from '../runs/BackupMonitor';
 import { BackupRuns } from '../runs/BackupRuns';
 import { BackupStrategy, Turn } from '../runs/BackupScheduler';
 import { BackupSlots } from '../runs/BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from '../runs/BackupStates';
-import { dueAfter, syncDueTime } from '../runs/dueTimes';
+import { Reading } from '../runs/BackupStatuses';
+import { dueAfter, isOutdated, syncDueTime } from '../runs/dueTimes';
 import { RunTracker } from '../runs/RunTracker';
 import { isActive, Schedule, scheduleOf } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from './settings';
@@ -32,8 +34,6 @@ const CLASSES_MS = 30_000;
 
 /** A PVC without a snapshot waits only this long after the last set, which some storage requires. */
 const NEW_CLAIM_MS = 10 * 60_000;
-
-const NOUN = 'snapshot';
 
 /** What a tick needs of an app's objects. Ticks are frequent, so it is kept between them. */
 interface Seen extends Omit<ScheduledSetPlan, 'action'> {
@@ -67,6 +67,8 @@ export class SnapshotStrategy implements BackupStrategy {
     private readonly options: {
       snapshotSettings: SnapshotSettings;
       installation: string;
+      /** Whether the owners have an open alert about this app's schedule. */
+      isAlerted(ref: AppRef, setUid: string): boolean;
       inputs: InputsSource;
       writer: SnapshotWriter;
       tracker: RunTracker;
@@ -128,7 +130,10 @@ export class SnapshotStrategy implements BackupStrategy {
       return state;
     }
     if (clock.now() < this.#earliestStart(state, seen)) return state;
-    const isOwed = seen.hasNewClaim || state.last_error !== null;
+    const isOwed =
+      seen.hasNewClaim ||
+      state.last_error !== null ||
+      isOutdated(schedule, seen.lastAt, dueAt);
     const isDue =
       dueAt <= now || (isOwed && (await change({ backup_due_at: now })));
     if (isDue) await this.#takeIfReady(turn, state, seen);
@@ -139,11 +144,7 @@ export class SnapshotStrategy implements BackupStrategy {
     const { snapshotSettings, clock } = this.options;
     const schedule = scheduleOf(snapshotSettings, record.statefulSet);
     const seen = this.#seen.get(key);
-    if (!schedule || schedule.parsed.type === 'off') {
-      const alert = { status: { state: 'none' }, noun: NOUN } as const;
-      return { known: {}, alert: state.notified ? alert : undefined };
-    }
-    if (!seen || seen.isLoading) return { known: {} };
+    if (!isActive(schedule) || !seen || seen.isLoading) return { known: {} };
     const { lastAt, unsupported, isSkipped, isUnchecked } = seen;
     const error = state.last_error ?? undefined;
     const hasNeverWorked =
@@ -151,15 +152,15 @@ export class SnapshotStrategy implements BackupStrategy {
     if (isSkipped || hasNeverWorked) {
       // Its earlier sets only get older, so they are no evidence.
       const status = { state: 'none' } as const;
-      const known = { status, unsupported: unsupported ?? error };
-      return { known, alert: { status, noun: NOUN } };
+      return { known: { status, unsupported: unsupported ?? error } };
     }
-    const dueAt = this.#awaitedAt(state, seen, schedule);
+    const dueAt = this.#awaitedAt(record, state, seen, schedule);
     const status = backupStatusOf({
       lastAt,
+      isOutdated: isOutdated(schedule, lastAt, state.backup_due_at),
       hasLastRunFailed: error !== undefined,
       dueAt,
-      isScheduleInvalid: schedule.parsed.type === 'invalid',
+      isScheduleInvalid: schedule.error !== undefined,
       now: clock.now(),
     });
     return {
@@ -168,17 +169,29 @@ export class SnapshotStrategy implements BackupStrategy {
         ...(error && { lastError: error }),
         ...(unsupported && { unsupported }),
       },
-      alert: { status, noun: NOUN, schedule, error, dueAt },
+      report: {
+        status,
+        noun: 'snapshot',
+        invalid: schedule.error,
+        error,
+        dueAt,
+      },
     };
   }
 
   /** When the next set should start. An open set that started in time is not late, however long its upload takes. */
-  #awaitedAt(state: BackupState, seen: Seen, schedule: Schedule) {
+  #awaitedAt(
+    record: AppRecord,
+    state: BackupState,
+    seen: Seen,
+    schedule: Schedule,
+  ) {
     const { backup_due_at: dueAt, set_started_at: startedAt } = state;
     if (!dueAt || !isActive(schedule)) return undefined;
     const isOpen = startedAt && state.open_set_run_id;
     // A late set ends its alert only once it is ready.
-    if (isOpen && state.notified) return dueAt;
+    const { setUid } = setKeyOf(record);
+    if (isOpen && this.options.isAlerted(record.view.ref, setUid)) return dueAt;
     const earliest = this.#earliestStart(state, seen);
     // Evaluating a cron expression for every open set would slow each tick.
     const isLong = isOpen && this.options.clock.now() > earliest;
@@ -189,9 +202,14 @@ export class SnapshotStrategy implements BackupStrategy {
 
   #earliestStart(state: BackupState, seen: Seen): number {
     const own = state.set_started_at ? Date.parse(state.set_started_at) : 0;
-    const isUrgent = seen.hasNewClaim && seen.lastAt && !state.last_error;
-    const spacing = isUrgent ? NEW_CLAIM_MS : SET_SPACING_MS;
-    return Math.max(own, seen.startedAt) + spacing;
+    const last = Math.max(own, seen.startedAt);
+    if (state.last_error && state.backup_due_at)
+      return last + retrySpacingMs(last - Date.parse(state.backup_due_at));
+    // The last set can also have been deleted.
+    const isUrgent =
+      (seen.hasNewClaim && seen.lastAt) ||
+      (own > 0 && seen.startedAt < own - REREAD_MS);
+    return last + (isUrgent ? NEW_CLAIM_MS : SET_SPACING_MS);
   }
 
   async #takeIfReady(turn: Turn, state: BackupState, seen: Seen) {
@@ -202,7 +220,9 @@ export class SnapshotStrategy implements BackupStrategy {
     const waited = clock.now() - Math.max(Date.parse(dueAt!), earliest);
     if (waited < (seen.mayPass ? SETTLING_MS : 0)) return;
     if (seen.isUnchecked && clock.elapsed() - seen.firstAt < CLASSES_MS) return;
-    await turn.attempt('schedule', `due:${dueAt}:${last}`, claim =>
+    // The end of an obstacle is a new occasion, so its attempt does not wait.
+    const occasion = `due:${dueAt}:${last}${seen.error ? ':blocked' : ''}`;
+    await turn.attempt('schedule', occasion, claim =>
       tracker.attempt(
         turn.record,
         { ...claim, trigger: 'schedule' },
@@ -304,7 +324,12 @@ export class SnapshotStrategy implements BackupStrategy {
       startedAt: sets[0]?.at ?? 0,
       outcome:
         startedAt && isKnown
-          ? outcomeOfSet(inputs, startedAt, installation)
+          ? outcomeOfSet(
+              inputs,
+              startedAt,
+              installation,
+              state.last_error !== null,
+            )
           : undefined,
     };
   }

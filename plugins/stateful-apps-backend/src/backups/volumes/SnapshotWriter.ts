@@ -30,7 +30,7 @@ import { isOfSet, RepairActivity } from '../runs/RepairActivity';
 import { isActive, scheduleOf } from '../settings';
 import { SnapshotSettings } from './settings';
 
-/** The next run is an hour away, so a request that fails like this is sent once more. */
+/** The next run is minutes away, so a request that fails like this is sent once more. */
 const TRANSIENT: readonly GatewayErrorReason[] = [
   'gateway-missing',
   'unreachable',
@@ -44,6 +44,7 @@ export class SnapshotWriter {
     private readonly options: {
       snapshotSettings: SnapshotSettings;
       installation: string;
+      whyNotOwner?: string;
       inputs: InputsSource;
       /** Adds the pods that mount a PVC, and the PVCs that wait for a snapshot. */
       volumeFacts: PlanInputs;
@@ -182,10 +183,10 @@ export class SnapshotWriter {
     });
     const schedule = scheduleOf(snapshotSettings, inputs.statefulSet);
     if (!isActive(schedule)) return [];
-    const { retention } = snapshotSettings;
+    const mayExpire = !schedule.error && !this.options.whyNotOwner;
     const expired = expiredSnapshots(inputs, {
       installation,
-      retention,
+      retention: mayExpire ? snapshotSettings.retention : undefined,
       stuck: stuck.map(it => it.uid),
     });
     if (expired.length === 0) return [];

@@ -115,7 +115,7 @@ function forbidding(
       isReady && Date.parse(snapshot.takenAt!) < app.pageLostAt,
     'being restored': app.restoring === set,
     'filling a PVC': snapshots?.pendingClaims?.[0]?.sourceSnapshot === name,
-    'without a clear schedule': !DELETING.includes(app.schedule!),
+    'without a clear schedule': isReady && !DELETING.includes(app.schedule!),
     'on a stale watch': app.isStale,
   };
   return Object.entries(rules).flatMap(([rule, applies]) =>

@@ -1,4 +1,4 @@
-// Writes format-6.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-7.json. Runs on the released code: see ../__fixtures__/README.md.
 import { mockServices } from '@backstage/backend-test-utils';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
@@ -14,9 +14,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
-import { ManualClock } from '../../__testUtils__/ManualClock';
 import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
-import { IncidentRecipients } from '../../notifications/IncidentRecipients';
 import { DatabaseHistoryStore } from '../../records/DatabaseHistoryStore';
 import { HistoryRecorder } from '../../records/HistoryRecorder';
 import { Recreations } from '../../status/Recreations';
@@ -78,7 +76,7 @@ async function loseAMajority({ knex }: BackupDriver) {
   );
 }
 
-it('records a database of format 6 and its backup store', async () => {
+it('records a database of format 7 and its backup store', async () => {
   const stage = await BackupDriver.start({
     data: 'claim',
     entities: [OWNED_ENTITY],
@@ -146,9 +144,15 @@ it('records a database of format 6 and its backup store', async () => {
     .insert({ ...other, expires_at: '2027-01-15T00:00:00Z' });
 
   // Nor has it an open incident, a provider or VolumeSnapshots.
-  await new IncidentRecipients(stage.knex, new ManualClock()).add('incident', [
-    'group:default/shop',
-  ]);
+  const at = '2027-01-01T00:00:00.000Z';
+  const incident = { ...other, uid: 'second-uid', at, incident: at };
+  await stage
+    .knex('verdict_notices')
+    .insert({ ...incident, told: 'needs-person QuorumLost' });
+  const scope = `${other.cluster}/${other.namespace}/${other.name}:${at}`;
+  await stage
+    .knex('incident_recipients')
+    .insert({ scope, recipient: 'group:default/shop', at });
   await loseAMajority(stage);
   await seeSnapshots(
     stage.knex,
@@ -179,7 +183,7 @@ it('records a database of format 6 and its backup store', async () => {
     downloads,
   };
   writeFileSync(
-    join(__dirname, '../__fixtures__/format-6.json'),
+    join(__dirname, '../__fixtures__/format-7.json'),
     `${JSON.stringify(recording)}\n`,
   );
   await stage.stop();

@@ -901,6 +901,42 @@ paths:
           $ref: "#/components/responses/Error"
         "503":
           $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/accepted-losses:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    post:
+      operationId: AcceptLoss
+      summary: Accepts the app's open data loss, and restores nothing
+      description: For users only, and not through another plugin. Requires
+        stateful-apps.backup.restore and enabled repairs. It sets the annotation
+        stateful-apps.io/accepted-loss.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LossAcceptance"
+      responses:
+        "200":
+          description: The loss that was accepted
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LossAcceptance"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
   /apps/{cluster}/{namespace}/{name}/backups:
     parameters:
       - $ref: "#/components/parameters/cluster"
@@ -1891,16 +1927,21 @@ components:
 
         - `unprotected`: nothing is known to save all of the data regularly.
 
+        - `local`: current copies cover all data, but do not survive a loss that
+        they must.
+
         - `unknown`: the evidence is unreadable, not there yet, or only
         declared.
 
-        - `protected`: current backups or snapshots cover all data.
+        - `protected`: current backups or snapshots cover all data, and survive
+        every loss that they must.
 
         - `no-data`: no volume holds data, or may.
       type: string
       enum:
         - failing
         - unprotected
+        - local
         - unknown
         - protected
         - no-data
@@ -2186,9 +2227,89 @@ components:
           description: When the newest backup or ready snapshot was taken, even a manual
             one.
           $ref: "#/components/schemas/Instant"
+        survives:
+          description: For each loss, the worst answer of any PVC. Absent if no PVC has a
+            current copy.
+          type: object
+          properties:
+            pvc:
+              $ref: "#/components/schemas/SurvivalAnswer"
+            node:
+              $ref: "#/components/schemas/SurvivalAnswer"
+            namespace:
+              $ref: "#/components/schemas/SurvivalAnswer"
+            cluster:
+              $ref: "#/components/schemas/SurvivalAnswer"
+          required:
+            - pvc
+            - node
+            - namespace
+            - cluster
+          additionalProperties: false
+        volumes:
+          description: The answers for each PVC with data. Only in an app's view, and only
+            with `survives`.
+          type: array
+          items:
+            $ref: "#/components/schemas/ProtectedVolume"
+        isPending:
+          description: Set if the state is `unknown` until a scheduled run has finished.
+          type: boolean
       required:
         - state
         - reason
+      additionalProperties: false
+    SurvivalAnswer:
+      description: Whether a current copy survives a loss.
+      type: string
+      enum:
+        - "yes"
+        - "no"
+        - unknown
+    ProtectedVolume:
+      description: The losses that the data of one PVC survives. Consul's backups have
+        one entry for the whole app.
+      type: object
+      properties:
+        name:
+          type: string
+        pvc:
+          $ref: "#/components/schemas/SurvivingCopy"
+        node:
+          $ref: "#/components/schemas/SurvivingCopy"
+        namespace:
+          $ref: "#/components/schemas/SurvivingCopy"
+        cluster:
+          $ref: "#/components/schemas/SurvivingCopy"
+      required:
+        - name
+        - pvc
+        - node
+        - namespace
+        - cluster
+      additionalProperties: false
+    SurvivingCopy:
+      description: The answer for one PVC and one loss.
+      type: object
+      properties:
+        answer:
+          $ref: "#/components/schemas/SurvivalAnswer"
+        basis:
+          description: "`stated` by an annotation, or `assumed` for unknown storage.
+            Absent if the storage is known."
+          type: string
+          enum:
+            - stated
+            - assumed
+        source:
+          description: "For `yes`: what took the newest copy that survives, such as
+            `Scheduled snapshots`."
+          type: string
+        takenAt:
+          description: "For `yes`: when that copy was taken."
+          $ref: "#/components/schemas/Instant"
+      required:
+        - answer
       additionalProperties: false
     BackupStatus:
       description: The state of an app's backups, for the status line, the card and
@@ -2197,7 +2318,8 @@ components:
       properties:
         state:
           description: "`failed`: the latest attempt failed, or no store is set.
-            `overdue`: a scheduled backup is missing. `none`: no backup yet."
+            `overdue`: a scheduled backup is missing. `none`: no backup yet, or
+            none that is as recent as the schedule promises."
           type: string
           enum:
             - ok
@@ -2840,6 +2962,8 @@ components:
         protection:
           description: The backend sets it for every app.
           $ref: "#/components/schemas/Protection"
+        loss:
+          $ref: "#/components/schemas/OpenLoss"
         backup:
           description: Absent unless backups are enabled for the app.
           $ref: "#/components/schemas/BackupStatus"
@@ -4079,6 +4203,21 @@ components:
         - value
         - source
       additionalProperties: false
+    OpenLoss:
+      description: A data loss that is neither restored nor accepted.
+      type: object
+      properties:
+        at:
+          description: When the newest part of it happened. A request to accept the loss
+            repeats this value.
+          $ref: "#/components/schemas/Instant"
+        warning:
+          description: "Set if another replica may have the data, so that the status does
+            not report the loss: what was lost, and what to do."
+          type: string
+      required:
+        - at
+      additionalProperties: false
     SnapshotsView:
       type: object
       properties:
@@ -4139,6 +4278,10 @@ components:
         isForeign:
           description: Set if it is from an earlier app of the same name, and not known to
             have the same owner.
+          type: boolean
+        isAfterLoss:
+          description: Set if it was taken after a loss that is still open, so that its
+            restore does not end that loss.
           type: boolean
       required:
         - name
@@ -5957,6 +6100,16 @@ components:
       required:
         - hosts
       additionalProperties: false
+    LossAcceptance:
+      description: Names the loss to accept.
+      type: object
+      properties:
+        at:
+          description: "`loss.at` of the app's view."
+          $ref: "#/components/schemas/Instant"
+      required:
+        - at
+      additionalProperties: false
     BackupsView:
       description: Response of `GET /apps/{cluster}/{namespace}/{name}/backups`.
       type: object
@@ -6162,6 +6315,10 @@ components:
           description: Set if nobody had accepted that loss of all data yet. The backup
             does not count as the last backup, and restoring it brings the loss
             back.
+          type: boolean
+        isOfUnhealthyApp:
+          description: Set if the app required action when it was taken. Retention keeps
+            the newest backup without it.
           type: boolean
         beforeDrop:
           description: "Set on the first backup after a sharp drop in keys: the last

@@ -168,6 +168,16 @@ export interface paths {
         };
         post: operations["ConfirmHosts"];
     };
+    "/apps/{cluster}/{namespace}/{name}/accepted-losses": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        post: operations["AcceptLoss"];
+    };
     "/apps/{cluster}/{namespace}/{name}/backups": {
         parameters: {
             path: {
@@ -388,7 +398,7 @@ export interface components {
         RepairAction: Record<string, unknown>;
         RaftMark: Record<string, unknown>;
         PlannedBackup: Record<string, unknown>;
-        ProtectionState: "failing" | "unprotected" | "unknown" | "protected" | "no-data";
+        ProtectionState: "failing" | "unprotected" | "local" | "unknown" | "protected" | "no-data";
         AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AppListView: {
             items: components["schemas"]["AppSummary"][];
@@ -448,6 +458,28 @@ export interface components {
             state: components["schemas"]["ProtectionState"];
             reason: string;
             newestAt?: components["schemas"]["Instant"];
+            survives?: {
+                pvc: components["schemas"]["SurvivalAnswer"];
+                node: components["schemas"]["SurvivalAnswer"];
+                namespace: components["schemas"]["SurvivalAnswer"];
+                cluster: components["schemas"]["SurvivalAnswer"];
+            };
+            volumes?: components["schemas"]["ProtectedVolume"][];
+            isPending?: boolean;
+        };
+        SurvivalAnswer: "yes" | "no" | "unknown";
+        ProtectedVolume: {
+            name: string;
+            pvc: components["schemas"]["SurvivingCopy"];
+            node: components["schemas"]["SurvivingCopy"];
+            namespace: components["schemas"]["SurvivingCopy"];
+            cluster: components["schemas"]["SurvivingCopy"];
+        };
+        SurvivingCopy: {
+            answer: components["schemas"]["SurvivalAnswer"];
+            basis?: "stated" | "assumed";
+            source?: string;
+            takenAt?: components["schemas"]["Instant"];
         };
         BackupStatus: {
             state: "ok" | "failed" | "overdue" | "none";
@@ -606,6 +638,7 @@ export interface components {
             keptStorage?: components["schemas"]["Survival"];
             hasOneRevision?: boolean;
             protection?: components["schemas"]["Protection"];
+            loss?: components["schemas"]["OpenLoss"];
             backup?: components["schemas"]["BackupStatus"];
             snapshots?: components["schemas"]["SnapshotsView"];
             hasSingleCopy?: boolean;
@@ -919,6 +952,10 @@ export interface components {
             value: string;
             source: "args" | "config" | "env" | "ports" | "image" | "default" | "server" | "annotation";
         };
+        OpenLoss: {
+            at: components["schemas"]["Instant"];
+            warning?: string;
+        };
         SnapshotsView: {
             items: components["schemas"]["SnapshotView"][];
             omitted?: components["schemas"]["Count"];
@@ -939,6 +976,7 @@ export interface components {
             scheduledSet?: string;
             deletionPolicy?: string;
             isForeign?: boolean;
+            isAfterLoss?: boolean;
         };
         SnapshotCopyView: {
             pod: string;
@@ -1340,6 +1378,9 @@ export interface components {
         ConfirmedHosts: {
             hosts: components["schemas"]["UnconfirmedHost"][];
         };
+        LossAcceptance: {
+            at: components["schemas"]["Instant"];
+        };
         BackupsView: {
             items: components["schemas"]["BackupView"][];
             runs: components["schemas"]["BackupRun"][];
@@ -1399,6 +1440,7 @@ export interface components {
             counts?: components["schemas"]["SnapshotCounts"];
             afterLossAt?: components["schemas"]["Instant"];
             isDuringLoss?: boolean;
+            isOfUnhealthyApp?: boolean;
             beforeDrop?: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
@@ -2529,6 +2571,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": Conforming<model.ConfirmedHosts, components["schemas"]["ConfirmedHosts"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    AcceptLoss: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.LossAcceptance, components["schemas"]["LossAcceptance"]>;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.LossAcceptance, components["schemas"]["LossAcceptance"]>;
                 };
             };
             400: components["responses"]["Error"];

@@ -1,5 +1,6 @@
 import {
   ANNOTATION_CONTAINER,
+  ANNOTATION_CACHE_VOLUMES,
   ANNOTATION_DATA_VOLUMES,
   ANNOTATION_KIND,
   ANNOTATION_LEAVES_ON_STOP,
@@ -72,16 +73,24 @@ export class AppAnnotations {
     );
   }
 
-  /** One unknown name voids the list, because a typo would turn the data into scratch space. */
   dataVolumes(volumes: readonly string[]): string[] | undefined {
-    const value = this.#read(ANNOTATION_DATA_VOLUMES)?.toLowerCase();
+    return this.#volumesIn(ANNOTATION_DATA_VOLUMES, volumes);
+  }
+
+  cacheVolumes(volumes: readonly string[]): string[] | undefined {
+    return this.#volumesIn(ANNOTATION_CACHE_VOLUMES, volumes);
+  }
+
+  /** One unknown name voids the list, because a typo would turn the data into scratch space. */
+  #volumesIn(key: string, volumes: readonly string[]): string[] | undefined {
+    const value = this.#read(key)?.toLowerCase();
     if (value === undefined) return undefined;
     const names = [...new Set(splitNames(value))];
     if (names.length > 0 && names.every(it => volumes.includes(it)))
       return names;
     if (names.join() === 'none') return [];
     return this.#reject(
-      ANNOTATION_DATA_VOLUMES,
+      key,
       volumes.length > 0
         ? `use none, or some of the pod's volumes: ${volumes.join(', ')}`
         : 'the pod has no volumes, so use none',

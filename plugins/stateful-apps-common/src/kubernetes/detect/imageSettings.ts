@@ -95,17 +95,21 @@ export function redisRole(container: TemplateContainer): Role {
     [name, ...words].some(it => /^(?:--|redis-|valkey-)?sentinel$/.test(it));
   // A script may pass the flag to only some of the pods.
   const isFollower = wordPointers && (flag('--replicaof') ?? flag('--slaveof'));
-  const appendOnly =
-    flag('--appendonly') ??
-    (words.some(it => it.endsWith('.conf')) || isBitnami(container)
-      ? 'unknown'
-      : 'no');
+  const hasConfigFile =
+    words.some(it => it.endsWith('.conf')) || isBitnami(container);
+  const appendOnly = flag('--appendonly') ?? (hasConfigFile ? 'unknown' : 'no');
+  const isSaveOff = /^(?:--|;?$)/.test(flag('--save') ?? 'default');
+  // A script can pass a config file that the container's words do not name.
+  const isUnread =
+    hasConfigFile || container.mountPaths.some(it => /^\/etc\b|conf/.test(it));
+  const isSaving = appendOnly === 'yes' || (flag('--save') && !isSaveOff);
   return {
     ...(isFollower && { replication: 'follower' }),
     ...(isVoter && { replication: 'quorum' }),
     ...(hasShards && { hasShards }),
-    ...(/^(?:--|;?$)/.test(flag('--save') ?? 'default') &&
-      appendOnly === 'no' && { savesNothing: true }),
+    ...(isSaveOff && appendOnly === 'no'
+      ? { savesNothing: true }
+      : isUnread && !isSaving && { maySaveNothing: true }),
   };
 }
 

@@ -172,7 +172,10 @@ export function detectWorkload(
   const candidates = chosen
     ? [chosen]
     : mainContainers(spec, podSpec, containers);
-  const image = describeImage(candidates, containers);
+  // If only a sidecar mounts the PVC, the first container still shows where the data is.
+  const image =
+    describeImage(candidates, containers) ??
+    (chosen ? undefined : describeImage(containers.slice(0, 1), containers));
   const main =
     candidates.find(it => !SIDECAR.test(it.name)) ?? candidates.at(0);
   const defaults = defaultsFor(images, main?.image ?? '');
@@ -183,6 +186,7 @@ export function detectWorkload(
     ...asRecord(annotations),
   });
   const dataVolumes = effective.dataVolumes(volumes);
+  const cacheVolumes = given.cacheVolumes(volumes);
   const replication = effective.replication();
   const configured = [
     !given.dataVolumes(volumes) && dataVolumes && ('dataVolumes' as const),
@@ -221,6 +225,7 @@ export function detectWorkload(
         },
       }),
     ...(dataVolumes && { dataVolumes }),
+    ...(cacheVolumes && { cacheVolumes }),
     ...(unmounted.length > 0 && { unmounted }),
   };
   return { workload, errors: given.errors, snapshots: defaults.snapshots };

@@ -1,3 +1,4 @@
+import { ANNOTATION_COPY_LOCATION } from '../../annotations';
 import { asName, asRecord, asText, asTimestamp } from '../../lib/json';
 import {
   ClaimFacts,
@@ -5,6 +6,7 @@ import {
   VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
 } from '../../model';
+import { projectDriverParameters } from '../snapshotDrivers';
 import { projectMeta } from './metadata';
 import { projectBytes, projectClaim } from './storage';
 
@@ -16,6 +18,25 @@ function projectSavedClaim(text: unknown): ClaimFacts | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** The annotation has the form `container=image,container=image`. */
+function projectImages(text: unknown): Pick<VolumeSnapshotFacts, 'images'> {
+  const pairs = asText(text, 4096)?.split(',');
+  return pairs
+    ? { images: Object.fromEntries(pairs.map(it => it.split('='))) }
+    : {};
+}
+
+function projectLocation(
+  value: unknown,
+): Pick<VolumeSnapshotClassFacts, 'copyLocation'> {
+  if (value === undefined) return {};
+  const text = String(value).trim().toLowerCase();
+  const known = (['volume', 'node', 'storage', 'remote'] as const).find(
+    it => it === text,
+  );
+  return { copyLocation: known ?? 'invalid' };
 }
 
 function projectAuto(
@@ -59,9 +80,14 @@ export function projectVolumeSnapshot(
     ...(annotations?.[SNAPSHOT_KEYS.stopped] === 'true' && {
       isOfStoppedApp: true,
     }),
+    ...(annotations?.[SNAPSHOT_KEYS.unhealthy] === 'true' && {
+      isOfUnhealthyApp: true,
+    }),
+    ...projectImages(annotations?.[SNAPSHOT_KEYS.images]),
     savedClaim: projectSavedClaim(annotations?.[SNAPSHOT_KEYS.claim]),
     ...projectAuto(annotations),
     ...(schedule && when && { scheduledSet: `${schedule}-${when}` }),
+    ...(Boolean(status?.boundVolumeSnapshotContentName) && { isBound: true }),
     ...(asTimestamp(status?.creationTime) && { isCut: true }),
   };
 }
@@ -73,9 +99,12 @@ export function projectVolumeSnapshotClass(
   const meta = projectMeta(raw, false);
   if (!meta) return undefined;
   const annotations = asRecord(meta.metadata.annotations);
+  const driver = asName(meta.object.driver, 253) ?? '';
   return {
     ...meta.facts,
-    driver: asName(meta.object.driver, 253) ?? '',
+    driver,
+    ...projectDriverParameters(driver, meta.object.parameters),
+    ...projectLocation(annotations?.[ANNOTATION_COPY_LOCATION]),
     isDefault:
       annotations?.['snapshot.storage.kubernetes.io/is-default-class'] ===
       'true',

@@ -13,6 +13,7 @@ import {
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from '../../model';
+import { projectDriverParameters } from '../snapshotDrivers';
 import { parseQuantity } from '../parseQuantity';
 import {
   projectFinalizers,
@@ -158,10 +159,12 @@ export function projectStorageClass(
       ? `${parameters[`${key}space`]}/${name}`
       : [],
   );
+  const provisioner = asName(object.provisioner, 253) ?? '';
   return {
     ...meta.facts,
     ...(claimSecrets.length > 0 && { claimSecrets }),
-    provisioner: asName(object.provisioner, 253) ?? '',
+    provisioner,
+    ...projectDriverParameters(provisioner, object.parameters),
     isDefault: DEFAULT_CLASS_ANNOTATIONS.some(
       name => annotations?.[name] === 'true',
     ),

@@ -12,7 +12,11 @@ export function withSnapshots(inputs: AppInputs): AppInputs {
   inputs.snapshots = {
     classes: [
       projectObject('volumesnapshotclasses', {
-        metadata: { name: 'snap', uid: 'snap' },
+        metadata: {
+          name: 'snap',
+          uid: 'snap',
+          annotations: { 'stateful-apps.io/copy-location': 'storage' },
+        },
         driver,
         deletionPolicy: 'Delete',
       })!,

@@ -24,9 +24,8 @@ export function findUnstatedLoss(
       : undefined;
   }
   const emptied = findLosses(context).filter(
-    ({ claim, ordinal }) =>
-      isSince(claim?.creationTimestamp) &&
-      ordinal < (plan.nextOrdinal ?? Infinity),
+    ({ claim, at, ordinal }) =>
+      claim && isSince(at) && ordinal < (plan.nextOrdinal ?? Infinity),
   );
   return emptied.length > 0
     ? `All steps have run, but ${describeClaims(

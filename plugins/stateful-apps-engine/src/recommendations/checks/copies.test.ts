@@ -81,10 +81,10 @@ describe('VolumeLost', () => {
 
   it('reports a later loss after one PVC was dismissed', () => {
     lose({ replicas: 3 }, [2]);
-    const [, key, value] = /PVC with (\S+)=(\w+)/.exec(
-      find('VolumeLost').remedy,
-    );
-    app.claims[2].annotations = { [key]: value };
+    app.claims[2].annotations = annotated(
+      'dismissed-recommendations',
+      'VolumeLost',
+    ).annotations;
     expect(find('VolumeLost')).toBeUndefined();
     app.claims[0].creationTimestamp = LOST;
     expect(find('VolumeLost').sentence).toMatch(/^PVC data-db-0 was/);

@@ -4,6 +4,7 @@ import {
   quote,
   shellCommand,
 } from '../../common';
+import { hasLostData } from '../../status/checks/app/volumeLost';
 import { evidence } from '../../status/checks/check';
 import {
   annotatedSchedule,
@@ -36,6 +37,12 @@ function remedyOf(
     return {
       remedy: 'Fix the cause. A failed run is retried automatically.',
       where: "In the app's schedule, or in the storage that it saves to.",
+    };
+  }
+  if (protectionOf(context).state === 'local') {
+    return {
+      remedy: 'Keep the schedule, and add a copy that survives that loss.',
+      where: "In the cluster's storage, or in the app's own backup tool.",
     };
   }
   if (whyNotSchedulable(context)) {
@@ -71,6 +78,8 @@ export const noBackup: AdviceCheck = {
   check(subject) {
     const { context, name } = subject;
     const { state, reason, newestAt } = protectionOf(context);
+    // `VolumeLost` or the status has the remedy.
+    if (hasLostData(context) && state === 'failing') return undefined;
     if (state === 'unknown') return { notChecked: reason };
     if (state === 'protected' || state === 'no-data') return undefined;
     if (annotatedSchedule(context) === 'off') return undefined;

@@ -101,6 +101,11 @@ it.each([
   expect(loss()).toBe(ALL);
 });
 
+it('still reports the loss after a year', () => {
+  app.now = '2027-11-29T09:00:00Z';
+  expect(loss()).toBe(ALL);
+});
+
 it.each([
   ['a later return', () => (record.goneAt = '2026-11-22T07:59:59Z')],
   ['another tool', () => recreate('flux', 'argo')],
@@ -114,7 +119,6 @@ it.each([
   ['another owner of that name', () => (app.statefulSet.owner.uid = 'other')],
   ['kept PVCs', () => (app.claims = managedApp('operator').claims)],
   ['restored PVCs', () => app.claims.forEach(it => (it.hasDataSource = true))],
-  ['a week-old loss', () => (app.now = '2026-11-29T09:00:00Z')],
   ['one StatefulSet, which has a history', () => (app.statefulSet.uid = 'db')],
 ])('reports nothing for %s', (_, change) => {
   change();

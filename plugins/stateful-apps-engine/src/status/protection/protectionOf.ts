@@ -1,23 +1,21 @@
 import {
   ANNOTATION_BACKUP_SCHEDULE,
-  ANNOTATION_DATA_VOLUMES,
   asSentence,
   BackupStatus,
   memoize,
   parseBackupSchedule,
   Protection,
-  VolumeSnapshotFacts,
 } from '../../common';
+import { hasLostData } from '../checks/app/volumeLost';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { snapshotClassFor, usableSnapshots } from '../volumes/snapshots';
-import {
-  appData,
-  declaredTool,
-  NO_SNAPSHOT_CRDS,
-  scheduledEvidence,
-  toolEvidence,
-} from './snapshotEvidence';
+import { snapshotStorage } from '../volumes/snapshotStorage';
+import { currentCopies } from './currentCopies';
+import { describeRetention } from './describeRetention';
+import { whyNotOnClaims } from './doubts';
+import { judgeCopies, survivalOf } from './judgeCopies';
+import { appData, declaredTool, NO_SNAPSHOT_CRDS } from './snapshotEvidence';
 
 /** The reason for a state, or nothing if the app is not in it. */
 type Rule = (context: AssessContext) => string | undefined;
@@ -42,28 +40,15 @@ function scheduleOf(context: AssessContext): {
       ? { ...snapshotSchedule, saves: 'snapshot' }
       : { state: 'off', saves: 'snapshot' };
   }
-  const shared = { saves: 'backup', status: backups?.status } as const;
-  if (backups?.isScheduled) return { ...shared, state: 'active' };
-  const annotated = annotatedSchedule(context);
-  // An invalid default shows only in the status, as overdue.
-  const isInvalid = annotated
-    ? annotated !== 'off'
-    : shared.status?.state === 'overdue';
-  return { ...shared, state: backups && isInvalid ? 'invalid' : 'off' };
-}
-
-/** Why no snapshot can have all of the data, with the fix. */
-function whyNotOnClaims(context: AssessContext): string | undefined {
-  const { claims, offClaims, isInMemory } = appData(context);
-  const unlessCache = `If the app has no data to keep, set the annotation ${ANNOTATION_DATA_VOLUMES}=none.`;
-  if (isInMemory)
-    return `${context.set.workload?.image?.name} saves nothing to disk, so no snapshot has its data. Enable its persistence. ${unlessCache}`;
-  const volume =
-    claims.length > 0 ? offClaims.find(it => it.holdsData) : offClaims[0];
-  return (
-    volume &&
-    `"${volume.name}" is not on a PVC, so no snapshot can save it. Move the data to a PVC. ${unlessCache}`
-  );
+  const { status, error, lastError, isScheduled } = backups ?? {};
+  const active = isScheduled ? 'active' : 'off';
+  return {
+    saves: 'backup',
+    status,
+    error,
+    lastError,
+    state: error ? 'invalid' : active,
+  };
 }
 
 /** Why a schedule would not protect the app, with the fix. */
@@ -83,37 +68,14 @@ export function whyNotSchedulable(context: AssessContext): string | undefined {
       .find(Boolean);
   return (
     whyNotOnClaims(context) ??
+    appData(context)
+      .claims.map(claim => snapshotStorage(context, { claim }).whyUnusable)
+      .find(Boolean) ??
     (missing
       ? `${missing} Ask a cluster administrator for storage with snapshots, or use the app's own backup tool.`
       : snapshotSchedule?.disabled)
   );
 }
-
-/** Why snapshots of all PVCs may still not bring the data back. */
-function doubtAbout(
-  context: AssessContext,
-  snapshots: readonly VolumeSnapshotFacts[],
-): string | undefined {
-  const { isSplit, offClaims } = appData(context);
-  const stateVolumes = `name the volumes with data in the annotation ${ANNOTATION_DATA_VOLUMES}.`;
-  if (isSplit && !snapshots.every(it => it.isOfStoppedApp))
-    return `A replica's data is on several PVCs, which were saved at different moments. Use the app's own backup tool. If only one PVC has data, ${stateVolumes}`;
-  return offClaims.length > 0
-    ? `The PVCs have snapshots, but "${offClaims[0].name}" may hold data too, and is not on a PVC. If it holds none, ${stateVolumes}`
-    : undefined;
-}
-
-/** The current snapshots of all PVCs with data, and who takes them. */
-const findEvidence = memoize((context: AssessContext) => {
-  if (whyNotOnClaims(context)) return undefined;
-  const scheduled = scheduledEvidence(context);
-  if (scheduled) return { snapshots: scheduled, what: 'Scheduled snapshots' };
-  const snapshots = toolEvidence(context);
-  const tool = snapshots?.every(it => it.scheduledSet)
-    ? 'snapscheduler'
-    : declaredTool(context);
-  return snapshots && { snapshots, what: `Snapshots by ${tool}` };
-});
 
 const noData: Rule = context => {
   const { claims, offClaims, isInMemory } = appData(context);
@@ -125,41 +87,11 @@ const noData: Rule = context => {
     : undefined;
 };
 
-/** Sets that retention leaves cost storage until someone deletes them. */
-function describeSurplus({ inputs }: AssessContext): string {
-  const { maxSets = Infinity } = inputs.snapshotSchedule ?? {};
-  const { size } = new Set(
-    inputs.snapshots?.items.flatMap(it => (it.auto ? it.set : [])),
-  );
-  // One more set exists between its creation and the next deletion.
-  return size > maxSets + 1
-    ? ` ${size} scheduled sets exist, and retention keeps at most ${maxSets}. The others are of earlier volumes or another installation, or their deletion failed.`
-    : '';
-}
-
-const covered: Rule = context => {
-  const { state, saves, status } = scheduleOf(context);
-  if (saves === 'backup' && state === 'active' && status?.state === 'ok')
-    return 'Backups are scheduled and verified.';
-  const found = findEvidence(context);
-  if (!found || doubtAbout(context, found.snapshots)) return undefined;
-  const policies = found.snapshots.map(
-    ({ className }) =>
-      context.inputs.snapshots?.classes?.find(it => it.name === className)
-        ?.deletionPolicy,
-  );
-  const loss =
-    (policies.includes('Delete') && ', and are lost with the namespace') ||
-    (policies.includes(undefined) && ', and may be lost with the namespace') ||
-    '';
-  return `${found.what} cover all data. They are in this cluster${loss}.${describeSurplus(context)}`;
-};
-
 const failing: Rule = context => {
   const { state, saves, status, error, lastError } = scheduleOf(context);
   if (state === 'off') return undefined;
   if (state === 'invalid')
-    return `The schedule is invalid. ${error ?? 'Set another one.'}`;
+    return `The schedule is invalid, so a default runs, and no ${saves} expires. ${error}`;
   if (status?.state === 'failed')
     return `The last ${saves} failed${lastError ? `: ${asSentence(lastError)}` : '.'}`;
   return status?.state === 'overdue'
@@ -177,25 +109,36 @@ function whyUnreadable(context: AssessContext): string | undefined {
     : snapshots.unreadable;
 }
 
+/** Why the next scheduled run is awaited. */
 function whyPending(context: AssessContext): string | undefined {
   const { state, saves, status } = scheduleOf(context);
-  if (state !== 'active') return undefined;
+  if (saves === 'snapshot' && whyNotOnClaims(context)) return undefined;
+  const { copies, volumes } = currentCopies(context);
+  const uncovered = volumes?.find(({ name }) =>
+    copies.every(it => it.of !== name),
+  );
+  if (state !== 'active')
+    return uncovered && !copies[0].snapshot?.auto
+      ? `${copies[0].source} do not cover ${uncovered.name} yet.`
+      : undefined;
   if (!status) return 'The status of the schedule has not been read yet.';
-  return status.state === 'none'
-    ? `The first scheduled ${saves} has not finished yet.`
-    : 'No scheduled set covers all of the present PVCs yet.';
+  if (status.state !== 'none')
+    return 'No scheduled set covers all of the present PVCs yet.';
+  return status.lastAt
+    ? `The newest scheduled ${saves} is older than the schedule promises. The next one has not finished yet.`
+    : `The first scheduled ${saves} has not finished yet.`;
 }
 
-const unknown: Rule = context => {
-  const found = findEvidence(context);
-  if (found) return doubtAbout(context, found.snapshots);
-  const { kind, consul } = context.set.app;
+const unreadable: Rule = context =>
+  context.set.app.kind === 'consul' || whyNotOnClaims(context)
+    ? undefined
+    : whyUnreadable(context);
+
+const declared: Rule = context => {
+  const { consul } = context.set.app;
   const tool =
     declaredTool(context) ?? (consul?.snapshotAgent && 'A snapshot agent');
-  const declared = tool ? `${tool} is declared, not verified.` : undefined;
-  if (kind === 'consul') return whyPending(context) ?? declared;
-  if (whyNotOnClaims(context)) return declared;
-  return whyUnreadable(context) ?? whyPending(context) ?? declared;
+  return tool ? `${tool} is declared, not verified.` : undefined;
 };
 
 function whyUnprotected(context: AssessContext): string {
@@ -206,13 +149,40 @@ function whyUnprotected(context: AssessContext): string {
     : `No ${scheduleOf(context).saves}s are scheduled. Set a schedule.`;
 }
 
+type Judged = Pick<Protection, 'state' | 'reason' | 'isPending'>;
+
+/** Copies since a loss lack the lost data, so they are no evidence. */
+function judgeLoss(context: AssessContext): Judged | undefined {
+  if (!hasLostData(context)) return undefined;
+  return {
+    state: scheduleOf(context).state === 'off' ? 'unprotected' : 'failing',
+    reason:
+      'The app has lost data, which no later copy has. Restore the data, or accept the loss.',
+  };
+}
+
 /** The first match wins. */
-const RULES = [
-  ['no-data', noData],
-  ['protected', covered],
-  ['failing', failing],
-  ['unknown', unknown],
-] as const;
+function judge(context: AssessContext): Judged {
+  const when = (state: Protection['state'], rule: Rule) => {
+    const reason = rule(context);
+    return reason ? { state, reason } : undefined;
+  };
+  const settled = judgeLoss(context) ?? when('no-data', noData);
+  if (settled) return settled;
+  const copies = judgeCopies(context);
+  if (copies?.state === 'protected') return copies;
+  const found =
+    when('failing', failing) ?? copies ?? when('unknown', unreadable);
+  if (found) return found;
+  const pending = when('unknown', whyPending);
+  if (pending) return { ...pending, isPending: true };
+  return (
+    when('unknown', declared) ?? {
+      state: 'unprotected',
+      reason: whyUnprotected(context),
+    }
+  );
+}
 
 /**
  * Whether the app's data can be brought back. Replicas are no evidence, because
@@ -225,10 +195,11 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
   ]
     .flatMap(it => it ?? [])
     .sort((a, b) => Date.parse(b) - Date.parse(a));
-  const newest = newestAt ? { newestAt } : {};
-  for (const [state, rule] of RULES) {
-    const reason = rule(context);
-    if (reason) return { state, reason, ...newest };
-  }
-  return { state: 'unprotected', reason: whyUnprotected(context), ...newest };
+  const judged = judge(context);
+  return {
+    ...judged,
+    reason: judged.reason + describeRetention(context),
+    ...(newestAt && { newestAt }),
+    ...(!hasLostData(context) && survivalOf(context)),
+  };
 });

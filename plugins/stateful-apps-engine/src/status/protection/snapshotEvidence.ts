@@ -59,9 +59,10 @@ export const appData = memoize((context: AssessContext): AppData => {
 
 /** The backup tool that the app's annotation names. */
 export function declaredTool({ set }: AssessContext): string | undefined {
-  return (
-    set.annotations[ANNOTATION_SNAPSHOTS]?.trim().slice(0, 63) || undefined
-  );
+  const tool = set.annotations[ANNOTATION_SNAPSHOTS]?.trim().slice(0, 63) ?? '';
+  return /^(none|off|false|no|disabled|never|0)?$/i.test(tool)
+    ? undefined
+    : tool;
 }
 
 /** Whether a snapshot is of the present PVC, and not of an earlier one of its name. */
@@ -76,52 +77,51 @@ function isOfPresentClaim(
     : !(Date.parse(takenAt) < Date.parse(claim.creationTimestamp ?? ''));
 }
 
-/** The first of these snapshots for each PVC with data, unless one has none. */
-function cover(
+/** The first of these snapshots for each PVC with data that has one. */
+function firstPerClaim(
   context: AssessContext,
   snapshots: readonly VolumeSnapshotFacts[],
-): VolumeSnapshotFacts[] | undefined {
-  const { claims } = appData(context);
-  if (claims.length === 0 || !isLive(context, 'persistentvolumeclaims'))
-    return undefined;
+): VolumeSnapshotFacts[] {
+  if (snapshots.length === 0 || !isLive(context, 'persistentvolumeclaims'))
+    return [];
   const byClaim = new Map(
     snapshots
       .filter(it => isOfPresentClaim(context, it))
       .reverse()
       .map(it => [it.claim, it]),
   );
-  const found = claims.flatMap(name => byClaim.get(name) ?? []);
-  return found.length === claims.length ? found : undefined;
+  return appData(context).claims.flatMap(name => byClaim.get(name) ?? []);
 }
 
-/** The latest set of a working schedule, if it covers all PVCs with data. An earlier set can be months old. */
+/** The latest set of a working schedule. An earlier set can be months old. */
 export function scheduledEvidence(
   context: AssessContext,
-): VolumeSnapshotFacts[] | undefined {
+): VolumeSnapshotFacts[] {
   const { state, status } = context.inputs.snapshotSchedule ?? {};
-  if (state !== 'active' || status?.state !== 'ok') return undefined;
+  if (state !== 'active' || status?.state !== 'ok') return [];
   const scheduled = usableSnapshots(context).filter(it => it.auto);
   const latest = scheduled.filter(
     it => !(Date.parse(it.takenAt ?? '') < Date.parse(status.lastAt ?? '')),
   );
-  for (const name of new Set(latest.map(it => it.set))) {
-    const found = cover(
-      context,
-      scheduled.filter(it => it.set === name),
-    );
-    if (found) return found;
-  }
-  return undefined;
+  // A newer set may be only partly ready.
+  return [...new Set(latest.map(it => it.set))]
+    .map(name =>
+      firstPerClaim(
+        context,
+        scheduled.filter(it => it.set === name),
+      ),
+    )
+    .reduce((most, it) => (it.length > most.length ? it : most), []);
 }
 
 function recentForMs(context: AssessContext, it: VolumeSnapshotFacts): number {
   return RECENT_BACKUP_MS - (timeSince(context, it.takenAt) ?? Infinity);
 }
 
-/** Another tool's recent snapshots of all PVCs with data. Without a known tool, they may be manual. */
+/** Another tool's recent snapshots. Without a known tool, they may be manual. */
 export const toolEvidence = memoize((context: AssessContext) => {
   const tool = declaredTool(context);
-  return cover(
+  return firstPerClaim(
     context,
     usableSnapshots(context).filter(
       it =>
@@ -132,7 +132,5 @@ export const toolEvidence = memoize((context: AssessContext) => {
 
 /** When to assess the app again, because no event marks the end of another tool's evidence. @internal */
 export function toolEvidenceLeftMs(context: AssessContext): number {
-  return Math.min(
-    ...(toolEvidence(context) ?? []).map(it => recentForMs(context, it)),
-  );
+  return Math.min(...toolEvidence(context).map(it => recentForMs(context, it)));
 }

@@ -1,5 +1,6 @@
 import {
   AppInputs,
+  ClaimLoss,
   IdentityChange,
   LABEL_INSTANCE,
   namedClaims,
@@ -24,6 +25,7 @@ interface RecordedClaim extends SeenClaim {
   name: string;
   /** The replica's previous PVC. It has a `name` if that was another. */
   former?: SeenClaim & { name?: string };
+  loss?: ClaimLoss;
 }
 
 /** An app's bound PVCs. It is stored by the app's name, so it outlives the StatefulSet. @internal */
@@ -143,7 +145,17 @@ export function nextClaimRecord(
       setUid: last.setUid,
       ...(last.name !== name && { name: last.name }),
     };
-    known.set(name, { name, uid, createdAt, setUid: set.uid, former });
+    // A scale-up adds a replica that has lost nothing, even if its name has snapshots.
+    const isAdded =
+      !last &&
+      before?.setUid === set.uid &&
+      replicaOfClaim(set, name) > set.startOrdinal &&
+      Date.parse(createdAt ?? '') - Date.parse(set.creationTimestamp ?? '') >
+        RETURN_MS;
+    known.set(name, {
+      ...{ name, uid, createdAt, setUid: set.uid, former },
+      ...(isAdded && { loss: { state: 'expected' } }),
+    });
   }
   if (!before && known.size === 0) return undefined;
   const instance = mayBeTracked(set, set.labels) && set.labels[LABEL_INSTANCE];
@@ -170,4 +182,24 @@ export function findReplacedClaims(
       ? { uid, formerCreatedAt: former.createdAt, formerName: former.name }
       : [],
   );
+}
+
+/** The record with an assessment's decisions about its PVCs. @internal */
+export function withClaimLosses(
+  record: ClaimRecord,
+  losses: Record<string, ClaimLoss>,
+): ClaimRecord {
+  const claims = record.claims.map(it => ({
+    ...it,
+    loss: losses[it.uid] ?? it.loss,
+  }));
+  return { ...record, claims };
+}
+
+/** @internal */
+export function claimLossesOf(record: ClaimRecord): AppInputs['claimLosses'] {
+  const entries = record.claims.flatMap(it =>
+    it.loss ? [[it.uid, it.loss]] : [],
+  );
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined;
 }

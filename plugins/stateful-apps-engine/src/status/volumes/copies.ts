@@ -17,6 +17,7 @@ import {
 import { sharingSiblings } from '../replication/siblings';
 import { appearsToVote } from '../workload';
 import { replicaOfClaim, usableSnapshots } from './snapshots';
+import { snapshotStorage } from './snapshotStorage';
 import { volumeViews } from './volumeViews';
 
 /** Whether the app appears to copy its data between replicas. */
@@ -34,8 +35,11 @@ export function dataVolumes(
   context: AssessContext,
   slot: IdentitySlot,
 ): VolumeView[] {
+  const { cacheVolumes = [] } = context.set.workload ?? {};
   return volumeViews(context, slot).filter(
-    it => it.holdsData || it.content === 'maybe-data',
+    it =>
+      (it.holdsData || it.content === 'maybe-data') &&
+      !cacheVolumes.includes(it.name),
   );
 }
 
@@ -111,11 +115,12 @@ export function lastingCopies(context: AssessContext): number {
   return countPlaces(context, slots);
 }
 
-/** The PVCs that have a snapshot which still counts as a copy. */
+/** The PVCs that have a snapshot which still counts as a copy, and is not on their node. */
 function savedClaims(context: AssessContext): Set<string | undefined> {
   return new Set(
     usableSnapshots(context)
       .filter(it => (timeSince(context, it.takenAt) ?? 0) <= COPY_AGE_MS)
+      .filter(it => snapshotStorage(context, it).survives.node.answer !== 'no')
       .map(it => it.claim),
   );
 }

@@ -4,7 +4,9 @@ import {
   ordinalOfClaim,
   RepairRequest,
   setNameOf,
+  SNAPSHOT_KEYS,
   VolumeSnapshotFacts,
+  wholeSeconds,
 } from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
@@ -24,6 +26,17 @@ export function startedEmpty(
   return (
     Date.parse(volume?.creationTimestamp ?? '') >= Date.parse(creationTimestamp)
   );
+}
+
+/** Since when a PVC lacks the data of its predecessors, if it does. A restore of a later snapshot does not bring that data back. */
+export function emptiedAt(
+  context: AssessContext,
+  claim: ClaimFacts,
+): string | undefined {
+  const seconds = claim.labels[SNAPSHOT_KEYS.lostAt] ?? '';
+  if (/^\d{1,10}$/.test(seconds))
+    return wholeSeconds(new Date(Number(seconds) * 1000).toISOString());
+  return startedEmpty(context, claim) ? claim.creationTimestamp : undefined;
 }
 
 /** Whether a PVC has no volume, or one that is only on nodes that are gone or not ready. */
@@ -46,12 +59,8 @@ export function snapshotOfLostData(
   const claim = context.claims.get(name);
   const own = usableSnapshots(context).filter(it => it.claim === name);
   if (!claim || isUnavailable(context, name)) return own[0];
-  return startedEmpty(context, claim)
-    ? own.find(
-        ({ takenAt = '' }) =>
-          Date.parse(takenAt) < Date.parse(claim.creationTimestamp ?? ''),
-      )
-    : undefined;
+  const lostAt = Date.parse(emptiedAt(context, claim) ?? '');
+  return own.find(it => Date.parse(it.takenAt ?? '') < lostAt);
 }
 
 /**

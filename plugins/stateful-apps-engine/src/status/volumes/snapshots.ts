@@ -164,6 +164,7 @@ function snapshotView(
 /** The snapshots of an app's PVCs. Consul has its backups, so it shows them only if there are any. */
 export function snapshotsView(
   context: AssessContext,
+  isAfterLoss: (snapshot: VolumeSnapshotFacts) => boolean = () => false,
 ): SnapshotsView | undefined {
   const { set, inputs } = context;
   const named = writableNamedClaims(set);
@@ -191,7 +192,10 @@ export function snapshotsView(
   return {
     items: sorted
       .filter(it => !omitted.has(it))
-      .map(it => snapshotView(context, it)),
+      .map(it => ({
+        ...snapshotView(context, it),
+        ...(isAfterLoss(it) && { isAfterLoss: true }),
+      })),
     ...(omitted.size > 0 && { omitted: omitted.size }),
     ...(unavailable && { unavailable }),
     newestAt: usableSnapshots(context)[0]?.takenAt,

@@ -5,15 +5,13 @@ import {
   RepairRequest,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Collapsible } from '../../components/Collapsible';
-import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
-import { acceptLossCommand } from '../../model/headlineModel';
 import { NextButtons } from '../operations/OfferButtons';
 import { RepairButton } from '../operations/RepairButton';
 import { RecoveryOffer } from '../operations/restore/RestoreOffers';
 import { useOpenRepair } from '../operations/useOpenRepair';
 import { runningRepair } from '../operations/useRepairs';
+import { AcceptLoss } from './AcceptLoss';
 
 /** The buttons that answer an app's status. There are none while an operation runs. */
 export function StatusActions(props: {
@@ -35,7 +33,6 @@ export function StatusActions(props: {
       ? t('diagnosis.retry')
       : t('backups.restore.undo');
   };
-  const command = acceptLossCommand(view);
   return (
     <>
       {hasBackups ? (
@@ -54,20 +51,7 @@ export function StatusActions(props: {
           </Link>
         </Box>
       )}
-      {command && (
-        <div>
-          <Collapsible
-            show={t('diagnosis.acceptLoss')}
-            hide={t('diagnosis.acceptLoss')}
-          >
-            <CopyBlock
-              title={t('diagnosis.acceptLossHelp')}
-              text={command}
-              copyLabel={t('diagnosis.copyCommand')}
-            />
-          </Collapsible>
-        </div>
-      )}
+      <AcceptLoss key={view.loss?.at} view={view} />
     </>
   );
 }

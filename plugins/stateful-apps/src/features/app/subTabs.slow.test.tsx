@@ -151,6 +151,7 @@ describe('the fleet page', () => {
     expect(backend.listsAsked.at(-1).getAll('protection')).toEqual([
       'failing',
       'unprotected',
+      'local',
       'unknown',
     ]);
   });

@@ -44,7 +44,7 @@ describe('setting a schedule', () => {
 
   it('saves nightly without typing, and shows how the run ended', async () => {
     const { approvals } = await open();
-    await screen.findByText(/Snapshots stay in this cluster/);
+    await screen.findByText(/The snapshots may be lost with their/);
     await expectNoViolations(screen.getByRole('dialog'));
     await user.click(save());
     await screen.findByText('Denied.');

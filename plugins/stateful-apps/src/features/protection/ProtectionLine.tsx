@@ -2,6 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import {
   AdviceSource,
   AppRef,
+  LOSS_KINDS,
   Protection,
   ProtectionState,
 } from '@stateful-apps/backstage-plugin-common';
@@ -13,17 +14,20 @@ import { useText } from '../../hooks/useText';
 import { lastKnown, Tone } from '../../model/appearance';
 import { visibleSentence } from '../../model/text';
 import { SetSchedule } from '../backups/SetSchedule';
+import { SurvivalTable } from './SurvivalTable';
 
 /** The states that the filter Not protected selects. */
 export const NOT_PROTECTED: readonly ProtectionState[] = [
   'failing',
   'unprotected',
+  'local',
   'unknown',
 ];
 
 const TONES: Record<ProtectionState, Tone> = {
   failing: 'bad',
   unprotected: 'warn',
+  local: 'warn',
   unknown: 'unknown',
   protected: 'good',
   'no-data': 'plain',
@@ -61,7 +65,8 @@ export function ProtectionLine(props: {
   const tones = useToneStyles();
   const t = useText();
   if (!protection) return null;
-  const { state, newestAt } = protection;
+  const { state, newestAt, survives, volumes } = protection;
+  const firstLoss = LOSS_KINDS.find(it => survives?.[it] === 'no');
   const reason = visibleSentence(protection.reason);
   const current = { word: t(`fleet.protection.${state}`), tone: TONES[state] };
   const { word, tone } = props.isOutdated ? lastKnown(current, t) : current;
@@ -83,10 +88,16 @@ export function ProtectionLine(props: {
           {t('fleet.protection.newest')} <Age instant={newestAt} />
         </div>
       )}
+      {isCell && firstLoss && (
+        <div className={classes.age}>
+          {t(`fleet.protection.lostWith.${firstLoss}`)}
+        </div>
+      )}
       {/* The tab also offers to change a working schedule, or to turn it off. */}
       {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
         <SetSchedule app={app} isChange={!isCell && state !== 'unprotected'} />
       )}
+      {!isCell && volumes && <SurvivalTable volumes={volumes} />}
     </div>
   );
 }

@@ -21,13 +21,14 @@ const COLUMNS = ['name', 'replica', 'age', 'size', 'state', 'policy'] as const;
 const PAGE_ROWS = 100;
 
 function stateText(
-  { state, error, set, isForeign }: SnapshotView,
+  { state, error, set, isForeign, isAfterLoss }: SnapshotView,
   t: Translate,
 ): string {
   return [
     t(`volumes.snapshots.${state}`),
     error && visibleText(error),
     !set && t('volumes.snapshots.otherTool'),
+    isAfterLoss && t('volumes.snapshots.afterLoss'),
     isForeign && t('volumes.snapshots.foreign'),
   ]
     .filter(Boolean)

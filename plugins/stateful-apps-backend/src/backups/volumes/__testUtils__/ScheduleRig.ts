@@ -13,7 +13,10 @@ import { setImmediate } from 'node:timers/promises';
 import { openFileDatabase } from '../../../__testUtils__/openFileDatabase';
 import { Clock } from '../../../lib/clock';
 import { openDatabase } from '../../../lib/database/openDatabase';
+import { startAlerts } from '../../../notifications/__testUtils__/startAlerts';
+import { idOf } from '../../../notifications/AppCases';
 import { AppStore } from '../../../status/AppStore';
+import { readInstallation } from '../../installation';
 import { BackupStatuses } from '../../runs/BackupStatuses';
 import { readBackupSettings } from '../../settings';
 import { createRunParts, startSchedules } from '../../startSchedules';
@@ -39,6 +42,9 @@ export class ScheduleRig {
   /** Each request to the cluster, such as `create www-web-0-auto-20270105-0300`. */
   readonly requests: string[] = [];
   mostInFlight = 0;
+  /** The settings of the backends that start next. */
+  baseUrl = 'https://backstage.example';
+  adopts?: string;
   /** Called before a snapshot is deleted. */
   onDelete = (_app: SimulatedApp, _snapshot: VolumeSnapshotFacts) => {};
   readonly clock: Clock = {
@@ -121,7 +127,11 @@ export class ScheduleRig {
   #assess(backend: Backend): void {
     for (const app of this.apps) {
       const inputs = this.#inputsOf(app, backend);
-      backend.store.put(assessWithClock(inputs, 0).view, inputs.statefulSet);
+      const { view, context } = assessWithClock(inputs, 0);
+      backend.store.put(
+        { ...view, ...overviewOf(inputs, context) },
+        inputs.statefulSet,
+      );
     }
   }
 
@@ -149,7 +159,10 @@ export class ScheduleRig {
 
   async #addBackend(): Promise<void> {
     const { clock, knex, snapshots } = this;
-    const config = new ConfigReader({ statefulApps: { snapshots } });
+    const config = new ConfigReader({
+      backend: { baseUrl: this.baseUrl },
+      statefulApps: { snapshots, adoptDatabaseOf: this.adopts },
+    });
     const snapshotSettings = readSnapshotSettings(config, {
       clusters: new Map([['one', ['*']]]),
       backupKey: '',
@@ -170,6 +183,7 @@ export class ScheduleRig {
       },
       owners: {
         of: () => OWNERS,
+        load: async () => {},
         recipientsOf: async () =>
           ({ entityRefs: OWNERS, reach: 'owners' }) as const,
       },
@@ -188,10 +202,17 @@ export class ScheduleRig {
           : [],
       );
     const cluster = { watcher: { store: { all: () => [] } } };
-    const { stop } = await startSchedules({
+    const alerts = await startAlerts({
+      ...services,
+      store,
+      reportOf: it => statuses.reportOf(it),
+    });
+    const schedules = startSchedules({
       ...services,
       ...parts,
-      config,
+      ...(await readInstallation(knex, config)),
+      isAlerted: (ref, uid) =>
+        !!alerts.table.told({ kind: 'schedule', subject: idOf(ref, uid) }),
       store,
       statuses,
       snapshotSettings,
@@ -222,6 +243,8 @@ export class ScheduleRig {
           }),
       },
     });
+    const stop = async () =>
+      void (await Promise.all([schedules.stop(), alerts.stop()]));
     this.backends.push({ store, statuses, stop });
   }
 }

@@ -13,7 +13,7 @@ export const CLAIMS = ['www-web-0', 'www-web-1'];
 
 /** How the storage treats a new snapshot. */
 export type Driver =
-  'works' | 'never-cuts' | 'uploads' | 'rejects' | 'rejects-one';
+  'works' | 'never-cuts' | 'is-silent' | 'uploads' | 'rejects' | 'rejects-one';
 
 /** An app with two replicas, whose objects a test changes directly. */
 export class SimulatedApp {
@@ -63,6 +63,14 @@ export class SimulatedApp {
     Object.assign(probes.get(pods[1].uid)!, { status });
     if (status === 200) this.pageLostAt = NaN;
     else this.pageLostAt ||= this.clock.now();
+  }
+
+  /** A crashing app's pods are not ready. */
+  set isCrashing(isCrashing: boolean) {
+    for (const { conditions } of this.objects.pods)
+      conditions.find(it => it.type === 'Ready')!.status = isCrashing
+        ? 'False'
+        : 'True';
   }
 
   get isStale(): boolean {
@@ -144,8 +152,9 @@ export class SimulatedApp {
         ...manifest,
         metadata: { ...manifest.metadata, uid, creationTimestamp: now },
         status: driver !== 'never-cuts' && {
-          creationTime: now,
-          readyToUse: driver !== 'uploads',
+          boundVolumeSnapshotContentName: uid,
+          creationTime: driver !== 'is-silent' && now,
+          readyToUse: driver !== 'uploads' && driver !== 'is-silent',
         },
       })!,
     ];

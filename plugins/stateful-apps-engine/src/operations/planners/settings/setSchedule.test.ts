@@ -56,7 +56,7 @@ it('states each limit only where it applies', () => {
   const notes = (schedule?: string) => plan(app, schedule).notes!.join();
   const [snapshotClass] = app.snapshots!.classes!;
   snapshotClass.deletionPolicy = 'Delete';
-  expect(notes()).toContain('deleting the namespace');
+  expect(notes()).toContain('lost with their namespace');
   snapshotClass.deletionPolicy = 'Retain';
   expect(notes()).not.toMatch(/namespace|different moments|once an hour/);
   expect(notes('*/5 * * * *')).toContain('once an hour');

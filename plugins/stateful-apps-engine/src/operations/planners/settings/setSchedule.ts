@@ -3,15 +3,23 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   BackupSchedule,
   connectCommand,
+  LOSS_KINDS,
   parseBackupSchedule,
   quote,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
+import { describeRetained } from '../../../status/protection/describeRetention';
+import {
+  needsAtomicCopy,
+  NOT_ATOMIC,
+  whyMaybeNotOnClaims,
+} from '../../../status/protection/doubts';
 import { appData } from '../../../status/protection/snapshotEvidence';
 import {
   snapshotClassFor,
   snapshotsView,
 } from '../../../status/volumes/snapshots';
+import { snapshotStorage } from '../../../status/volumes/snapshotStorage';
 import {
   failedGuard,
   OperationCase,
@@ -53,21 +61,28 @@ function snapshotLimits(
   schedule: BackupSchedule,
 ): string[] {
   const { isSplit, offClaims, isInMemory } = appData(context);
-  const diesWithNamespace = replicaClaims(context, replicasOf(context)).some(
-    ({ claim }) =>
-      !claim ||
-      snapshotClassFor(context, claim).found?.deletionPolicy !== 'Retain',
+  const stored = replicaClaims(context, replicasOf(context)).map(
+    ({ name, claim }) =>
+      snapshotStorage(context, {
+        claim: name,
+        className: claim && snapshotClassFor(context, claim).found?.name,
+      }),
   );
+  const lost = LOSS_KINDS.filter(loss =>
+    stored.some(it => it.survives[loss].answer !== 'yes'),
+  ).map(it => (it === 'pvc' ? 'PVC' : it));
   const isFrequent =
     schedule.type === 'cron'
       ? !/^(@|\d+ )/.test(schedule.expression)
       : schedule.type === 'interval' && schedule.ms < HOUR_MS;
   return [
-    `Snapshots stay in this cluster, and some storage loses them with their volume.${
-      diesWithNamespace
-        ? ' Under the deletionPolicy Delete, deleting the namespace deletes them too.'
-        : ''
-    }`,
+    stored.find(it => it.whyUnusable)?.whyUnusable ??
+      (lost.length > 0 &&
+        `The snapshots may be lost with their ${lost.join(' or ')}.`),
+    stored.find(it => it.survives.pvc.answer === 'unknown')?.whyUnknown,
+    stored.some(it => it.isNotAtomic) && needsAtomicCopy(context) && NOT_ATOMIC,
+    describeRetained(context),
+    whyMaybeNotOnClaims(context),
     isSplit &&
       "A replica's PVCs are saved at different moments. A database that spans them, such as PostgreSQL with a separate WAL volume, may not recover from those snapshots.",
     offClaims.length > 0 &&
@@ -98,7 +113,14 @@ function planSetSchedule(
   return {
     guards: [],
     why: before ? `${outcome} Its current schedule is "${before}".` : outcome,
-    notes: isOff || isConsul ? [] : snapshotLimits(context, parsed),
+    notes: [
+      ...(isOff || isConsul ? [] : snapshotLimits(context, parsed)),
+      ...(set.owner
+        ? [
+            `The operator of ${set.owner.kind} ${set.owner.name} may remove this annotation, or replace the StatefulSet because of it. Prefer to set ${ANNOTATION_BACKUP_SCHEDULE} through that resource, or ask an administrator for a default schedule.`,
+          ]
+        : []),
+    ],
     untouched: ['all other settings of the StatefulSet, its pods and its PVCs'],
     steps: () => [
       {

@@ -4,6 +4,7 @@ import {
   GuardResult,
   listFirst,
   listNames,
+  repositoryOf,
   shellCommand,
   StatefulSetFacts,
 } from '../../../common';
@@ -61,8 +62,19 @@ function containerOf(
     mounting.find(it => it.name === set.app.data?.container) ??
     mounting[0] ??
     containers[0];
+  // The present image can be what broke the app, and may not read the older files.
+  const { images, revision } = targets[0].source.snapshot ?? {};
+  const wrote =
+    images?.[found?.name] ??
+    inputs.controllerRevisions
+      .find(it => it.name === revision)
+      ?.containers?.find(it => it.name === found?.name)?.image;
+  // The gateway allows only the app's own repository.
+  const isAllowed =
+    wrote && found && repositoryOf(wrote) === repositoryOf(found.image);
   const image =
-    (mayLackSleep(set) && inputs.snapshots?.copyImage) || found?.image;
+    (mayLackSleep(set) && inputs.snapshots?.copyImage) ||
+    (isAllowed ? wrote : found?.image);
   return found && image ? { name: found.name, image } : undefined;
 }
 

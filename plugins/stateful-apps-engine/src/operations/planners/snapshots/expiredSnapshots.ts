@@ -9,7 +9,7 @@ import {
 import { AssessContext } from '../../../status/context';
 import { createContext } from '../../../status/createContext';
 import { majorityLoss } from '../../../status/members/majorityLoss';
-import { findLosses, isDismissed } from '../../../status/volumes/findLosses';
+import { findLosses } from '../../../status/volumes/findLosses';
 import { ScheduledSet, scheduledSets } from './scheduledSets';
 
 /** A Pending PVC whose source is one of these VolumeSnapshots. Without its source, it is never bound. */
@@ -53,7 +53,7 @@ function beforeLosses(
   context: AssessContext,
   sets: readonly ScheduledSet[],
 ): ScheduledSet[] {
-  const losses = findLosses(context).filter(it => !isDismissed(it));
+  const losses = findLosses(context);
   // These volumes were emptied in place, so only the time tells their sets apart.
   const emptiedAt = [
     majorityLoss(context)?.at,
@@ -78,7 +78,8 @@ export function expiredSnapshots(
   inputs: AppInputs,
   options: {
     installation: string;
-    retention: RetentionTiers;
+    /** Absent if no set may expire. */
+    retention?: RetentionTiers;
     /** The UIDs of the snapshots that did not become ready in time. */
     stuck: readonly string[];
   },
@@ -90,9 +91,10 @@ export function expiredSnapshots(
   );
   const complete = sets.filter(it => it.isComplete);
   const kept = new Set([
-    sets[0],
+    ...(retention ? sets.slice(0, 1) : sets),
+    complete.find(set => set.snapshots.every(it => !it.isOfUnhealthyApp)),
     // While runs fail, no complete set expires.
-    ...(sets[0]?.isComplete
+    ...(retention && sets[0]?.isComplete
       ? keepTiers(complete, retention, it => it.at)
       : complete),
     ...newestPerVolume(sets),

@@ -6,6 +6,7 @@ import { RestoreScope } from './restoreScope';
 import {
   claimMetadataOf,
   lastKnownClaim,
+  lossLabel,
   nextClaimOf,
   RestoreTarget,
 } from './restoreSources';
@@ -44,7 +45,7 @@ function swapOf(
     pod: slot.name,
     claim: name,
     claimUid,
-    labels: like.labels,
+    labels: { ...like.labels, ...lossLabel(context, target.source) },
     volume,
     policy: reclaimPolicy,
     source: target.source.aside?.name ?? `${name}-staged-${id}`,
@@ -67,7 +68,10 @@ function swapOf(
           : undefined,
       },
     }),
-    keptMetadata: ownMetadata(inputs, 'kept', { like }),
+    keptMetadata: ownMetadata(inputs, 'kept', {
+      like,
+      own: { labels: lossLabel(context, { claim: name, takenAt: inputs.now }) },
+    }),
   };
 }
 

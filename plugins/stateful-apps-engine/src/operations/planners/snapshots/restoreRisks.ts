@@ -22,7 +22,7 @@ import {
 import { createRisk } from '../../judge/riskRules';
 import { ReplicaClaim } from './replicaClaims';
 import { RestoreScope } from './restoreScope';
-import { RestoreSource } from './restoreSources';
+import { lossLabel, RestoreSource } from './restoreSources';
 
 /** How long after its StatefulSet the other objects of a manifest may appear. */
 const APPLY_MS = 10_000;
@@ -78,7 +78,10 @@ function partialRestore(
       !it.claim?.volumeName &&
       (set.replicas === 0 || lacking.includes(it)),
   );
+  const later = targets.filter(it => lossLabel(context, it.source));
   return [
+    later.length > 0 &&
+      `This does not bring back what PVC ${names(later)} lost, because the source is from after that loss. The loss is reported until you restore an earlier snapshot, or accept it.`,
     isOverwritten &&
       `This recovers nothing: the primary overwrites the restored data of ${listNames([...pods])}. Restore the primary together with its replicas instead.`,
     others.length > 0 &&

@@ -7,11 +7,13 @@ import {
   originalLabels,
   parseAsideClaim,
   shellCommand,
+  SNAPSHOT_KEYS,
   StorageClassFacts,
   VolumeSnapshotFacts,
 } from '../../../common';
 import { findPlacement } from '../../../forecast/placement';
 import { AssessContext } from '../../../status/context';
+import { lossBefore } from '../../../status/volumes/findLosses';
 import { isForeign } from '../../../status/volumes/snapshots';
 import { OperationCase } from '../../facts/OperationCase';
 import { storageGuard, whyVolumeDoesNotFit } from '../shared/claimGuards';
@@ -116,17 +118,28 @@ export function claimMetadataOf(
     known && known === source.aside
       ? originalLabels(known.labels, set.templateLabels)
       : known?.labels;
+  const { [SNAPSHOT_KEYS.lostAt]: _, ...lasting } =
+    labels ?? (template && set.matchLabels) ?? {};
   return {
-    labels: {
-      ...template?.labels,
-      ...(labels ?? (template && set.matchLabels)),
-    },
+    labels: { ...template?.labels, ...lasting },
     annotations: {
       ...template?.annotations,
       ...known?.copiedAnnotations,
       ...known?.annotations,
     },
   };
+}
+
+/** The label by which an open loss stays with a volume that has only later data. */
+export function lossLabel(
+  context: AssessContext,
+  source: Pick<RestoreSource, 'claim' | 'takenAt' | 'aside'>,
+): Record<string, string> | undefined {
+  const lostAt = lossBefore(context, source);
+  const seconds = source.aside
+    ? source.aside.labels[SNAPSHOT_KEYS.lostAt]
+    : lostAt && String(Math.floor(Date.parse(lostAt) / 1000));
+  return seconds ? { [SNAPSHOT_KEYS.lostAt]: seconds } : undefined;
 }
 
 /** What the next PVC requests. It ignores a reserved volume that does not fit, and gets an empty one. */

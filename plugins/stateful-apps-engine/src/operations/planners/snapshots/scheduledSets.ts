@@ -10,6 +10,8 @@ const HOUR_MS = 60 * MINUTE_MS;
 
 /** The least time between two scheduled sets, unless a PVC has none. Some storage limits how often a volume gets a snapshot. */
 export const SET_SPACING_MS = HOUR_MS;
+/** The watch shows the snapshots that a failed run did create within this time. */
+const LISTED_MS = MINUTE_MS;
 const CUT_MS = 30 * MINUTE_MS;
 const READY_MS = 24 * HOUR_MS;
 
@@ -63,15 +65,19 @@ export function scheduledSets(inputs: AppInputs): ScheduledSet[] {
 /** How a set has ended. Without `error`, it is complete and ready. */
 export interface SetOutcome {
   error?: string;
-  /** The snapshots that did not become ready in time, also if they are being deleted. */
+  /** The snapshots that have failed, also if they are being deleted. */
   stuck: VolumeSnapshotFacts[];
 }
 
-/** @returns `undefined` while the set that started at `startedAt` may still become ready. */
+/**
+ * @param hasFailed - Whether the last run has failed.
+ * @returns `undefined` while the set that started at `startedAt` may still become ready.
+ */
 export function outcomeOfSet(
   inputs: AppInputs,
   startedAt: string,
   installation: string,
+  hasFailed = false,
 ): SetOutcome | undefined {
   const name = scheduledSetName(startedAt);
   const isComplete = scheduledSets(inputs).some(
@@ -79,24 +85,38 @@ export function outcomeOfSet(
   );
   if (isComplete) return { stuck: [] };
   const age = Date.parse(inputs.now) - Date.parse(startedAt);
-  if (age < CUT_MS) return undefined;
-  const stuck = autoSnapshots(inputs).filter(
+  const unready = autoSnapshots(inputs).filter(
     it =>
       it.set === name && it.auto.installation === installation && !it.isReady,
   );
-  if (stuck.length === 0)
-    return { error: `Snapshots of the set ${name} are missing.`, stuck };
-  const uncut = stuck.find(it => !it.isCut);
+  if (age < (hasFailed && unready.length === 0 ? LISTED_MS : CUT_MS))
+    return undefined;
+  if (unready.length === 0)
+    return { error: `Snapshots of the set ${name} are missing.`, stuck: [] };
+  // Some drivers report nothing for hours, until the snapshot is ready.
+  const failed = unready.filter(it => it.error ?? !(it.isBound ?? it.isCut));
+  const uncut = failed.find(it => !it.isCut);
   if (!uncut && age < READY_MS) return undefined;
-  const late = uncut ?? stuck[0];
+  const late = uncut ?? failed[0] ?? unready[0];
   const problem = uncut
     ? 'was not taken within 30 minutes'
     : 'was not ready within 24 hours';
   const cause = late.error
     ? `The driver reports: "${late.error}".`
     : 'Check the snapshot controller and the CSI driver.';
+  const next =
+    failed.length > 0 ? ' The next set starts once it is deleted.' : '';
   return {
-    error: `VolumeSnapshot ${late.name} ${problem}. ${cause} The next set starts once it is deleted.`,
-    stuck,
+    error: `VolumeSnapshot ${late.name} ${problem}. ${cause}${next}`,
+    stuck: failed,
   };
+}
+
+/**
+ * The least time between a failed set and its retry. It doubles with each failure.
+ *
+ * @param failingMs - How long after its due time the failed set started.
+ */
+export function retrySpacingMs(failingMs: number): number {
+  return Math.min(Math.max(failingMs, 2 * MINUTE_MS), SET_SPACING_MS);
 }

@@ -5,7 +5,8 @@ import {
   RepairAction,
   SNAPSHOT_KEYS,
 } from '../../../common';
-import { AssessContext } from '../../../status/context';
+import { AssessContext, IdentitySlot } from '../../../status/context';
+import { isReady } from '../../../status/identityState';
 import { snapshotClassFor } from '../../../status/volumes/snapshots';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { ReplicaClaim } from './replicaClaims';
@@ -31,6 +32,20 @@ function mountsToSync(
         }
       : [];
   });
+}
+
+/** A ControllerRevision can expire before the snapshot does, so the snapshot names its images. */
+function imagesOf(
+  { set, inputs }: AssessContext,
+  { pod }: IdentitySlot,
+): Record<string, string> {
+  const containers =
+    pod?.containers.filter(it => !it.init) ??
+    inputs.controllerRevisions.find(
+      it => it.name === set.status.currentRevision,
+    )?.containers;
+  const text = containers?.map(it => `${it.name}=${it.image}`).join();
+  return text ? { [SNAPSHOT_KEYS.images]: text } : {};
 }
 
 /** No template describes a PVC that the pod template names, so its snapshot does. */
@@ -68,6 +83,10 @@ export function snapshotAction(
   const { set, inputs } = context;
   const { namespace } = set;
   const isStopped = set.replicas === 0 && inputs.pods.length === 0;
+  // A stopped app may have been stopped because it crashed.
+  const isHealthy =
+    claims.every(({ slot }) => slot.pod && isReady(slot.pod)) &&
+    inputs.previous?.verdict.state !== 'needs-person';
   const manifests = claims.map(({ claim, template, slot }) => ({
     apiVersion: 'snapshot.storage.k8s.io/v1',
     kind: 'VolumeSnapshot',
@@ -88,6 +107,8 @@ export function snapshotAction(
             ...(slot.pod?.revision && {
               [SNAPSHOT_KEYS.revision]: slot.pod.revision,
             }),
+            ...imagesOf(context, slot),
+            ...(!isHealthy && { [SNAPSHOT_KEYS.unhealthy]: 'true' }),
             ...(isStopped && { [SNAPSHOT_KEYS.stopped]: 'true' }),
             ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
             ...annotate(claim),

@@ -52,6 +52,7 @@ import {
 import { checkHealthy, checkIdentities } from './identities';
 import { withOnlyCopy } from './onlyCopy';
 import { checkChanging, checkRollout, withRolloutDanger } from './rollout';
+import { checkVolumeLost } from './volumeLost';
 import { withWaits } from './withWaits';
 
 /**
@@ -70,6 +71,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkQuorum,
   checkRecreated,
   checkMajorityEmptied,
+  checkVolumeLost,
   checkExcluded,
   checkWritesFailing,
   checkNoLeader,

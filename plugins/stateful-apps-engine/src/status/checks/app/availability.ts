@@ -3,6 +3,7 @@ import { isLive, unknownReason } from '../../contextQueries';
 import { evidence } from '../check';
 import { nextStep } from '../nextStep';
 import { AppCase, AppCheck } from './AppCheck';
+import { checkVolumeLost } from './volumeLost';
 
 /**
  * The resources that can make a replica unhealthy although its pod is healthy:
@@ -127,8 +128,11 @@ export const checkDeleting: AppCheck = {
 /** `spec.replicas` is 0 and no pods remain. */
 export const checkScaledToZero: AppCheck = {
   modes: ['ScaledToZero'],
-  check({ context, identities }) {
+  check(item) {
+    const { context, identities } = item;
     if (context.set.replicas > 0 || identities.length > 0) return undefined;
+    const lost = checkVolumeLost.check(item);
+    if (lost) return lost;
     const kept = context.inputs.claims.filter(
       it => it.phase === 'Bound' && !it.deletionTimestamp,
     ).length;

@@ -18,6 +18,7 @@ import {
   snapshotOfLostData,
 } from '../../volumes/lostData';
 import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
+import { snapshotStorage } from '../../volumes/snapshotStorage';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityVerdict } from './IdentityCheck';
 
@@ -98,7 +99,14 @@ function snapshotToRestore({
         !persistentVolumes.get(claims.get(name)?.volumeName ?? '')
           ?.pinnedToNodes),
   );
-  return usableSnapshots(context).find(it => lost.includes(it.claim ?? ''));
+  // A snapshot that is known to be on the lost volume's node is lost too.
+  return usableSnapshots(context)
+    .filter(it => lost.includes(it.claim ?? ''))
+    .find(it => {
+      const { node, survives } = snapshotStorage(context, it);
+      const { answer, basis } = survives[node ? 'node' : 'pvc'];
+      return answer !== 'no' || basis === 'assumed';
+    });
 }
 
 /** Adds the restore of a web server's lost page. A snapshot from after the fault lacks the page too. */

@@ -6,34 +6,33 @@ import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { openDatabase } from '../lib/database/openDatabase';
 import { AppStore } from '../status/AppStore';
-import { DatabaseNoticeStore } from './DatabaseNoticeStore';
-import { IncidentRecipients } from './IncidentRecipients';
-import { NoticeRetention, NoticeStore } from './NoticeStore';
-import { OwnerNotifier } from './OwnerNotifier';
+import { startAlerts, untilIdle } from './__testUtils__/startAlerts';
 
 const MINUTE = 60_000;
 
 jest.setTimeout(60_000);
 
-describe('OwnerNotifier', () => {
+describe('alerts to owners', () => {
   const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
   const logger = mockServices.logger.mock();
   let clock: ManualClock;
-  let store: NoticeStore;
-  let incidents: IncidentRecipients;
+  let knex;
+  let turnedOff: boolean;
+  let report;
   let admins: string[];
   let sent: NotificationSendOptions[];
   let derived: string[];
   let send: () => Promise<void>;
-  let replicas: Array<{ apps: AppStore; notifier: OwnerNotifier }>;
+  let replicas: Array<{ apps: AppStore; notifier: any }>;
 
   /** Starts another backend replica, or the same one after a restart. */
   async function start() {
     const apps = new AppStore(clock);
-    const notifier = new OwnerNotifier({
-      apps,
-      store,
-      incidents,
+    const notifier = await startAlerts({
+      store: apps,
+      knex,
+      reportOf: () => report,
+      wasTurnedOff: async () => turnedOff,
       notifications: {
         async send(notification) {
           await send();
@@ -46,12 +45,11 @@ describe('OwnerNotifier', () => {
           reach: 'owners',
         }),
         of: () => derived,
+        load: async () => {},
       },
       clock,
       logger,
-      delayMs: MINUTE,
     });
-    await notifier.start();
     replicas.push({ apps, notifier });
   }
 
@@ -61,11 +59,29 @@ describe('OwnerNotifier', () => {
     for (const { apps } of replicas) {
       apps.put(view, makeStatefulSet({ uid }));
     }
-    // The database answers in real time.
-    for (let passed = 0; passed < ms; passed += MINUTE / 2) {
-      await clock.advance(MINUTE / 2);
-      await new Promise(resolve => setTimeout(resolve, 20));
+    await wait(ms);
+  }
+
+  async function wait(ms: number) {
+    for (let passed = 0; passed < ms; passed += MINUTE / 4) {
+      await clock.advance(MINUTE / 4);
+      await untilIdle(knex);
     }
+  }
+
+  /** Shows all replicas an owned app. */
+  function show(changes: object, name = 'db', uid = name) {
+    derived = ['group:default/shop'];
+    for (const { apps } of replicas)
+      apps.put(
+        makeView({ name, entityRefs: [], ...changes }),
+        makeStatefulSet({ uid }),
+      );
+  }
+
+  async function restart() {
+    await replicas.pop()!.notifier.stop();
+    await start();
   }
 
   const titles = () => sent.map(({ payload }) => payload.title);
@@ -78,34 +94,25 @@ describe('OwnerNotifier', () => {
     admins = [];
     send = async () => {};
     replicas = [];
-    const knex = await databases.init('SQLITE_3');
-    store = new DatabaseNoticeStore(
-      await openDatabase(
-        mockServices.database({ knex, migrations: { skip: false } }),
-      ),
+    [turnedOff, report] = [false, undefined];
+    knex = await databases.init('SQLITE_3');
+    await openDatabase(
+      mockServices.database({ knex, migrations: { skip: false } }),
     );
-    incidents = new IncidentRecipients(knex, clock);
     await start();
   });
 
-  afterEach(() => {
-    for (const { notifier } of replicas) notifier.stop();
-  });
+  afterEach(() => Promise.all(replicas.map(it => it.notifier.stop())));
 
   it('notifies an owner who is derived after the incident began', async () => {
     replicas[0].apps.put(
       makeView({ state: 'needs-person', entityRefs: [] }),
       makeStatefulSet(),
     );
-    await clock.advance(5 * MINUTE);
+    await wait(5 * MINUTE);
     expect(sent).toEqual([]);
     derived = ['group:default/shop'];
-    const isSent = new Promise<void>(resolve => {
-      send = async () => resolve();
-    });
-    await clock.advance(MINUTE);
-    await isSent;
-    await clock.advance(1);
+    await wait(MINUTE);
     expect(sent).toMatchObject([{ recipients: { entityRef: derived } }]);
   });
 
@@ -141,8 +148,7 @@ describe('OwnerNotifier', () => {
     derived = ['group:default/former'];
     admins = ['group:default/admins'];
     await see('needs-person', 2 * MINUTE);
-    replicas.pop()!.notifier.stop();
-    await start();
+    await restart();
     derived = ['group:default/present'];
     admins = [];
     await see('healthy', 2 * MINUTE);
@@ -158,8 +164,7 @@ describe('OwnerNotifier', () => {
 
   it('gives each incident its own scope, also across a restart', async () => {
     await see('needs-person', 2 * MINUTE);
-    replicas.pop()!.notifier.stop();
-    await start();
+    await restart();
     await see('healthy', 2 * MINUTE);
     await see('needs-person', 2 * MINUTE);
     const [first, recovery, second] = sent.map(it => it.payload.scope);
@@ -188,8 +193,7 @@ describe('OwnerNotifier', () => {
 
   it('does not repeat a notice after a restart, but reports the recovery', async () => {
     await see('needs-person', 2 * MINUTE);
-    replicas.pop()!.notifier.stop();
-    await start();
+    await restart();
     await see('needs-person', 10 * MINUTE);
     expect(sent).toHaveLength(1);
     await see('healthy', 2 * MINUTE);
@@ -208,11 +212,10 @@ describe('OwnerNotifier', () => {
 
   it('reports the recovery however long the problem lasted', async () => {
     await see('needs-person', 2 * MINUTE);
+    const [{ notifier }] = replicas;
+    await notifier.stop();
     await clock.advance(60 * 24 * 60 * MINUTE);
-    const [{ apps, notifier }] = replicas;
-    const retention = new NoticeRetention({ apps, store, clock });
-    await retention.prune(new Date(clock.now() - MINUTE).toISOString());
-    notifier.stop();
+    await notifier.prune(new Date(clock.now() - MINUTE).toISOString());
     replicas = [];
     await start();
     await see('needs-person', 2 * MINUTE);
@@ -236,9 +239,122 @@ describe('OwnerNotifier', () => {
     expect(logger.warn.mock.calls[0][0]).toMatch(
       /Install @backstage\/plugin-notifications-backend/,
     );
-    expect(await store.load()).toEqual(new Map());
+    expect(await knex('alerts').where({ kind: 'status' })).toEqual([]);
     send = async () => {};
     await see('needs-person', 15 * MINUTE);
     expect(sent).toHaveLength(1);
+  });
+
+  it('sends one digest for many apps that fail together, and replaces it after the last', async () => {
+    await start();
+    const names = Array.from({ length: 200 }, (_, index) => `app-${index}`);
+    for (const [index, name] of names.entries()) {
+      show({ state: 'needs-person' }, name);
+      if (index % 50 === 0) await wait(MINUTE / 2);
+    }
+    await wait(3 * MINUTE);
+    for (const name of names.slice(1)) show({}, name);
+    await wait(2 * MINUTE);
+    expect(titles()).toEqual(['Your apps have 200 problems']);
+    show({}, names[0]);
+    await wait(2 * MINUTE);
+    expect(sent[1].payload).toMatchObject({
+      scope: sent[0].payload.scope,
+      severity: 'low',
+    });
+    expect(sent).toHaveLength(2);
+  });
+
+  describe('of an app that was Protected', () => {
+    const protection = (state, more = {}) => ({
+      protection: { state, reason: 'Why.', ...more },
+    });
+    beforeEach(async () => {
+      show(protection('protected'));
+      await wait(MINUTE);
+    });
+
+    it('is sent once, also if the StatefulSet was replaced while no backend ran', async () => {
+      await restart();
+      show(protection('unprotected'), 'db', 'replaced');
+      await wait(14 * MINUTE);
+      expect(sent).toEqual([]);
+      await wait(30 * MINUTE);
+      show(protection('protected'), 'db', 'replaced');
+      await wait(MINUTE);
+      show(protection('local'), 'db', 'replaced');
+      await wait(16 * MINUTE);
+      expect(titles().map(it => it.replace('course/db on one ', ''))).toEqual([
+        'is no longer protected',
+        'is protected again',
+        'is no longer protected',
+      ]);
+    });
+
+    it('waits for the next run, and for no schedule that was turned off here', async () => {
+      show(protection('unknown', { isPending: true }));
+      await wait(60 * MINUTE);
+      turnedOff = true;
+      show(protection('unprotected'));
+      await wait(30 * MINUTE);
+      expect(sent).toEqual([]);
+    });
+
+    it('is left to the alert of the failing schedule, whose end says what remains', async () => {
+      report = {
+        noun: 'snapshot',
+        status: { state: 'failed' },
+        error: 'No quota.',
+      };
+      show(protection('failing'));
+      await wait(30 * MINUTE);
+      [report, turnedOff] = [undefined, true];
+      show(protection('unprotected'));
+      await wait(30 * MINUTE);
+      expect(titles()).toEqual([
+        'Snapshot of course/db on one failed',
+        'course/db on one is now unprotected',
+      ]);
+    });
+  });
+
+  it('sends no alert for the backups that an outage prevents', async () => {
+    report = { noun: 'backup', status: { state: 'overdue' } };
+    show({ verdict: { state: 'needs-person', reason: 'QuorumLost' } });
+    await wait(30 * MINUTE);
+    expect(titles()).toEqual(['course/db on one requires action']);
+  });
+
+  it('sums up what an upgrade reveals in one digest', async () => {
+    const blank = {
+      told: '',
+      state: 'delivered',
+      scope: '',
+      recipients: '[]',
+      is_digest: false,
+    };
+    await knex('alerts').insert({
+      kind: 'start',
+      subject: 'upgrade',
+      ...blank,
+      at: '',
+      seen_at: '',
+      version: '',
+    });
+    await restart();
+    const at = '2026-01-01T00:00:00Z';
+    show(
+      {
+        verdict: { state: 'needs-person', reason: 'VolumeLost' },
+        loss: { at },
+      },
+      'a',
+    );
+    show({ loss: { at, warning: 'Lost.' } }, 'b');
+    await wait(3 * MINUTE);
+    show({ protection: { state: 'local', survives: {} } }, 'c');
+    show({ protection: { state: 'unprotected' } }, 'd');
+    await wait(30 * MINUTE);
+    expect(titles()).toEqual(['Your apps have 3 problems']);
   });
 });
