@@ -5,8 +5,9 @@ import { showOutput } from '../lib/showOutput.mjs';
 import { typeScriptArguments } from '../lib/typeScriptArguments.mjs';
 import { createRoutineFilter } from './isRoutine.mjs';
 
-/** The last line of a failed backend startup, or of an uncaught exception. */
-const CRASH = /Backend startup failed|^Node\.js v\d+\.\d+\.\d+$/;
+/** A failed backend startup, a port that was taken meanwhile, or the last line of an uncaught exception. */
+const CRASH =
+  /Backend startup failed|listen EADDRINUSE|^Node\.js v\d+\.\d+\.\d+$/;
 
 const ANNOUNCE = `--require=${join(root, 'scripts/stack/announceProcess.js')}`;
 const ANNOUNCED = /^backend process (\d+)$/;
