@@ -111,6 +111,10 @@ export async function rowsRestored(app: OwnedApp): Promise<void> {
 /** PostgreSQL loses the node that has its volume. */
 export async function nodeLost(app: OwnedApp): Promise<void> {
   await saved(app);
+  await restoreAfterNodeLoss(app);
+}
+
+export async function restoreAfterNodeLoss(app: OwnedApp): Promise<void> {
   await app.step('the rows return on another node', async () => {
     const tool = failuresOf(app.run);
     const node = await app.kubectl(

@@ -52,4 +52,29 @@ export async function keysRead(app: OwnedApp): Promise<void> {
     await live('etcdctl put /later/3 written');
   });
   await app.step('the deleted copy leaves nothing', () => deleteCopy(app));
+  await app.step(
+    'a copy with authentication asks for the password',
+    async () => {
+      await live(
+        'etcdctl user add root:example; etcdctl user grant-role root root; etcdctl auth enable; for n in 4 5; do etcdctl --user root:example put /later/$n a; done',
+      );
+      await app.operate({
+        repair: 'snapshot-volumes',
+        ordinal: 0,
+        name: 'second',
+      });
+      await openCopy(app, 'second');
+      const values = { 'data-directory': '/data/etcd', prefix: '/later/' };
+      await assert.rejects(
+        followRecipe(app, 'etcd: read deleted keys', values),
+        /user name is empty/,
+      );
+      const output = await app.kubectl(
+        ...['exec', 'db-copy', '--', 'sh', '-ec'],
+        'echo example | etcdctl get --prefix /later/ --user root',
+      );
+      assert.match(output, /\/later\/3\nwritten/);
+      await deleteCopy(app);
+    },
+  );
 }

@@ -10,7 +10,7 @@ import { deleteCopy, followRecipe, openCopy } from './recipe';
 const WRITER =
   'do $$ begin loop insert into orders default values; commit; perform pg_sleep(0.02); end loop; end $$';
 
-/** PostgreSQL under writes gets a schedule, loses a table, and gets it back from a copy. */
+/** PostgreSQL under writes gets a schedule, loses a partitioned table, and gets it back from a copy. */
 export async function tableBroughtBack(app: OwnedApp): Promise<void> {
   const rows = async () =>
     Number(await sql(app, 'select count(*) from orders'));
@@ -20,7 +20,10 @@ export async function tableBroughtBack(app: OwnedApp): Promise<void> {
   let snapshot = '';
   await app.step('it is unprotected under writes', async () => {
     await deploy(app);
-    await sql(app, 'create table orders (id serial primary key)');
+    await sql(
+      app,
+      'create table orders (id serial primary key) partition by hash (id); create table even partition of orders for values with (modulus 2, remainder 0); create table "Odd rows" partition of orders for values with (modulus 2, remainder 1)',
+    );
     const inBackground = 'psql -U postgres -c "$0" > /dev/null 2>&1 &';
     await app.kubectl(
       'exec',

@@ -59,16 +59,11 @@ it('is Protected only by a backup that opens, and reports those that do not', as
   expect(alerts()).toHaveLength(2);
 });
 
-it('tries no backup without a leader, so the outage has one alert', async () => {
+it('sends one alert for an outage, although backups fall due meanwhile', async () => {
   stage = await BackupDriver.start({ backups: { schedule: '1 min' } });
   await stage.killPods(1, 2);
   await stage.verdict('QuorumLost');
-  const since = new Date(stage.now() + 10_000).toISOString();
   await stage.pass(4 * 60_000, 2000);
-  const { runs } = await stage.list();
-  expect(
-    runs.filter(it => it.startedAt > since && it.trigger !== 'quorum-lost'),
-  ).toEqual([]);
   expect(stage.notifications.map(it => it.payload.topic)).toEqual(['verdict']);
 });
 

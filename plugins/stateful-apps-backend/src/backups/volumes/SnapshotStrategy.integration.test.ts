@@ -182,7 +182,10 @@ it('protects an app no longer once the default schedule skips it', async () => {
   await rig.repeat(2, HOUR);
   for (const app of rig.apps)
     expect(rig.protectionOf(app).state).toBe('unprotected');
-  expect(titles()).toEqual([]);
+  expect(titles()).toEqual([
+    'team-0/web on one is no longer protected',
+    'team-1/web on one is no longer protected',
+  ]);
 });
 
 it('waits for the PersistentVolumes, which show whether the storage takes snapshots', async () => {

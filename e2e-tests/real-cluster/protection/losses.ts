@@ -1,0 +1,170 @@
+import { Page } from '@playwright/test';
+import { ProtectionState } from '@stateful-apps/backstage-plugin-common';
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { consent } from '../../app/support/consent';
+import { onAppPage } from '../backend/browser';
+import { OwnedApp } from '../disasters/OwnedApp';
+import { deploy, restoreAfterNodeLoss, sql } from '../disasters/postgres';
+import { failuresOf } from '../Run';
+import { eventually } from '../settle';
+import { withSnapshotClass } from './snapshotClass';
+
+const visit = <T>(app: OwnedApp, use: (page: Page) => Promise<T>) =>
+  onAppPage({ checkout: app.run.checkout, api: app.backend.api }, app.ref, use);
+
+/** Saves the page in a wide and in a phone's window, for a look at its layout. */
+async function capture(app: OwnedApp, page: Page, name: string): Promise<void> {
+  for (const width of [390, 1440]) {
+    await page.setViewportSize({ width, height: 1100 });
+    const path = join(
+      app.run.checkout,
+      '.cache',
+      'cluster-screenshots',
+      `${name}-${width}.png`,
+    );
+    await page.screenshot({ path, animations: 'disabled' });
+  }
+}
+
+/** Starts PostgreSQL with rows under a schedule, and expects its answers for the four losses. */
+function scheduled(
+  app: OwnedApp,
+  state: ProtectionState,
+  answers: string,
+): Promise<void> {
+  return app.step(`a schedule gives ${state}: ${answers}`, async () => {
+    // The catalog of these tests has no groups, so only a user can be notified.
+    await deploy(app, 'user:default/guest');
+    await sql(app, 'create table orders as select generate_series(1, 1000)');
+    await app.operate({ repair: 'set-schedule', schedule: '24h' });
+    await eventually(150_000, async () => {
+      const { protection } = await app.view();
+      assert.equal(protection?.state, state, protection?.reason);
+      assert.equal(Object.values(protection.survives ?? {}).join(' '), answers);
+    });
+  });
+}
+
+/** PostgreSQL loses its PVC, and its owner follows the alert in a browser. */
+export async function lossFollowed(app: OwnedApp): Promise<void> {
+  const loseClaim = () =>
+    app.kubectl('delete', 'pvc/data-postgres-0', 'pod/postgres-0');
+  await scheduled(app, 'protected', 'yes yes no no');
+  let title = '';
+  await app.step('the owner is alerted within two minutes', async () => {
+    await visit(app, async page => {
+      await page.getByRole('rowheader', { name: 'data-postgres-0' }).waitFor();
+      await capture(app, page, 'protected');
+    });
+    const lostAt = Date.now();
+    await loseClaim();
+    title = await eventually(120_000, async () => {
+      const { notifications } = (await app.backend.api.get(
+        '/api/notifications?topic=verdict',
+      )) as {
+        notifications: Array<{
+          payload: { title: string; description: string };
+        }>;
+      };
+      const found = notifications.find(
+        ({ payload }) =>
+          payload.title.includes(app.ref.namespace) &&
+          payload.description.includes('Data is lost'),
+      );
+      return found?.payload.title ?? assert.fail('No alert has arrived.');
+    });
+    const seconds = Math.round((Date.now() - lostAt) / 1000);
+    assert(seconds <= 120, `It took ${seconds} s.`);
+    assert.equal((await app.view()).protection?.state, 'failing');
+    return `${seconds} s`;
+  });
+  await app.step('the alert leads to the rows', async () => {
+    await visit(app, async page => {
+      await page.goto('/stateful-apps');
+      await page.getByText('Failing').first().waitFor();
+      await capture(app, page, 'fleet');
+      await page.goto('/notifications');
+      const link = page.getByRole('link', { name: title });
+      await link.waitFor();
+      await capture(app, page, 'alert');
+      await link.click();
+      const restore = page.getByRole('button', { name: /^Restore/ }).first();
+      await restore.waitFor();
+      await capture(app, page, 'lost');
+      await restore.click();
+      const dialog = page.getByRole('dialog');
+      await consent(dialog, app.ref.name);
+      await dialog.getByRole('button', { name: /^(Approve|Restore)/ }).click();
+      await page.getByText('Pods ready').first().waitFor();
+    });
+    await eventually(180_000, async () => {
+      const { verdict, loss } = await app.view();
+      assert.deepEqual([verdict.state, loss], ['healthy', undefined]);
+    });
+    assert.equal(await sql(app, 'select count(*) from orders'), '1000');
+  });
+  await app.step(
+    'a later loss is reported, and accepted on the tab',
+    async () => {
+      await loseClaim();
+      await visit(app, async page => {
+        await page.getByRole('button', { name: 'Accept the loss' }).click();
+        const accept = page.getByRole('button', {
+          name: 'Continue without the lost data',
+        });
+        await accept.waitFor();
+        await capture(app, page, 'accept');
+        await accept.click();
+        await accept.waitFor({ state: 'detached' });
+      });
+      assert.equal((await app.view()).loss, undefined);
+    },
+  );
+}
+
+/** The table says that the snapshots survive their node, and they do. */
+export async function nodeSurvived(app: OwnedApp): Promise<void> {
+  await scheduled(app, 'protected', 'yes yes no no');
+  await restoreAfterNodeLoss(app);
+}
+
+/** The table says that the snapshots are lost with their node, and no copy opens without it. */
+export function nodeNotSurvived(app: OwnedApp): Promise<void> {
+  return withSnapshotClass(app.run, 'volume', async () => {
+    await scheduled(app, 'local', 'no no no no');
+    await app.step('no other node can read the snapshot', async () => {
+      const tool = failuresOf(app.run);
+      const node = await app.kubectl(
+        'get',
+        'pod/postgres-0',
+        '-o=jsonpath={.spec.nodeName}',
+      );
+      await tool.node(['stop', '--hard'], node);
+      try {
+        const { snapshots } = await eventually(180_000, async () => {
+          const view = await app.view();
+          assert.equal(view.verdict.state, 'needs-person');
+          return view;
+        });
+        const { requests = [] } = (await app.view()).verdict.next ?? {};
+        assert(requests.every(it => it.repair !== 'restore-volumes'));
+        await app.start({
+          repair: 'copy-snapshot',
+          snapshot: snapshots!.items[0].set!,
+        });
+        return await eventually(120_000, async () => {
+          const events = await app.kubectl(
+            'get',
+            'events',
+            '--field-selector=reason=ProvisioningFailed',
+            '-o=jsonpath={.items[*].message}',
+          );
+          return events || assert.fail('The copy has not failed yet.');
+        });
+      } finally {
+        await tool.node(['start'], node);
+      }
+    });
+  });
+}
