@@ -2,7 +2,7 @@ import { Page } from '@playwright/test';
 import { ProtectionState } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { consent } from '../../app/support/consent';
+import { giveReason } from '../../app/support/consent';
 import { onAppPage } from '../backend/browser';
 import { OwnedApp } from '../disasters/OwnedApp';
 import { deploy, restoreAfterNodeLoss, sql } from '../disasters/postgres';
@@ -23,7 +23,7 @@ async function capture(app: OwnedApp, page: Page, name: string): Promise<void> {
       'cluster-screenshots',
       `${name}-${width}.png`,
     );
-    await page.screenshot({ path, animations: 'disabled' });
+    await page.screenshot({ path, animations: 'disabled', fullPage: true });
   }
 }
 
@@ -94,9 +94,15 @@ export async function lossFollowed(app: OwnedApp): Promise<void> {
       await capture(app, page, 'lost');
       await restore.click();
       const dialog = page.getByRole('dialog');
-      await consent(dialog, app.ref.name);
-      await dialog.getByRole('button', { name: /^(Approve|Restore)/ }).click();
-      await page.getByText('Pods ready').first().waitFor();
+      await giveReason(dialog, app.ref.name, 'The PVC was deleted');
+      for (const risk of await dialog.getByRole('checkbox').all())
+        await risk.check();
+      await dialog.getByLabel(/^Reason/).press('Enter');
+      await page
+        .getByRole('region', { name: 'Operation', exact: true })
+        .getByText('Done.')
+        .first()
+        .waitFor();
     });
     await eventually(180_000, async () => {
       const { verdict, loss } = await app.view();
@@ -105,22 +111,37 @@ export async function lossFollowed(app: OwnedApp): Promise<void> {
     assert.equal(await sql(app, 'select count(*) from orders'), '1000');
   });
   await app.step(
-    'a later loss is reported, and accepted on the tab',
+    'a snapshot from after a second loss does not end it',
     async () => {
       await loseClaim();
-      await visit(app, async page => {
-        await page.getByRole('button', { name: 'Accept the loss' }).click();
-        const accept = page.getByRole('button', {
-          name: 'Continue without the lost data',
-        });
-        await accept.waitFor();
-        await capture(app, page, 'accept');
-        await accept.click();
-        await accept.waitFor({ state: 'detached' });
-      });
-      assert.equal((await app.view()).loss, undefined);
+      await app.ready();
+      const lost = await eventually(
+        60_000,
+        async () =>
+          (await app.view()).loss ?? assert.fail('No loss is reported.'),
+      );
+      await app.operate({ repair: 'snapshot-volumes', name: 'empty' });
+      await app.operate({ repair: 'restore-volumes', snapshot: 'empty' });
+      await eventually(30_000, async () =>
+        assert.deepEqual((await app.view()).loss, lost),
+      );
     },
   );
+  await app.step('that loss is accepted on the tab', async () => {
+    await visit(app, async page => {
+      await page.getByRole('tab', { name: 'Volumes' }).click();
+      await page.getByText('taken after the loss').first().waitFor();
+      await page.getByRole('button', { name: 'Accept the loss' }).click();
+      const accept = page.getByRole('button', {
+        name: 'Continue without the lost data',
+      });
+      await accept.waitFor();
+      await capture(app, page, 'accept');
+      await accept.click();
+      await accept.waitFor({ state: 'detached' });
+    });
+    assert.equal((await app.view()).loss, undefined);
+  });
 }
 
 /** The table says that the snapshots survive their node, and they do. */
@@ -133,6 +154,13 @@ export async function nodeSurvived(app: OwnedApp): Promise<void> {
 export function nodeNotSurvived(app: OwnedApp): Promise<void> {
   return withSnapshotClass(app.run, 'volume', async () => {
     await scheduled(app, 'local', 'no no no no');
+    await app.step('the fleet says so', () =>
+      visit(app, async page => {
+        await page.goto('/stateful-apps');
+        await page.getByText('Local only').first().waitFor();
+        await capture(app, page, 'local');
+      }),
+    );
     await app.step('no other node can read the snapshot', async () => {
       const tool = failuresOf(app.run);
       const node = await app.kubectl(

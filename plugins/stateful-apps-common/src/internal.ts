@@ -266,5 +266,7 @@ export * from './views/sentView';
 export * from './views/summarizeApp';
 /** @internal */
 export * from './views/volumeText';
+/** @internal */
 export { SNAPSHOT_DRIVERS } from './kubernetes/snapshotDrivers';
+/** @internal */
 export { repositoryOf } from './kubernetes/detect/imageDefaults';

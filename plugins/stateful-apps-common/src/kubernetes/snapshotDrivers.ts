@@ -26,7 +26,7 @@ const when = (
   of: 'snapshotClass' | 'storageClass' = 'snapshotClass',
 ) => ({ of, key, value, location });
 
-/** An administrator states the location of any other driver. @internal */
+/** An administrator states the location of any other driver. */
 export const SNAPSHOT_DRIVERS: readonly SnapshotDriver[] = [
   {
     name: /^ebs\.csi\.(aws|eks\.amazonaws)\.com$/,

@@ -95,7 +95,10 @@ export function ProtectionLine(props: {
       )}
       {/* The tab also offers to change a working schedule, or to turn it off. */}
       {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
-        <SetSchedule app={app} isChange={!isCell && state !== 'unprotected'} />
+        <SetSchedule
+          app={app}
+          isChange={state !== 'unprotected' && (!isCell || Boolean(newestAt))}
+        />
       )}
       {!isCell && volumes && <SurvivalTable volumes={volumes} />}
     </div>
