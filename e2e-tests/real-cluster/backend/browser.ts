@@ -22,6 +22,8 @@ export async function onAppPage<T>(
 ): Promise<T> {
   const browser = await chromium.launch({
     executablePath: requireBrowser(run),
+    // Playwright would exit on Ctrl-C, before the run has deleted what it created.
+    handleSIGINT: false,
   });
   try {
     const page = await browser.newPage({
