@@ -99,7 +99,7 @@ function pluginCluster(cluster, backstage) {
 export function buildConfig(all, backstage) {
   const { clusters, keys = {}, backupStore } = all;
   const enabled = allowsFeatures(all, backstage);
-  const section = (feature, account, shared, perCluster = _cluster => ({})) => {
+  const section = (feature, account, shared, perCluster) => {
     const chosen = clusters.filter(it => it.features.includes(feature));
     if (chosen.length === 0) return undefined;
     return {
@@ -109,7 +109,7 @@ export function buildConfig(all, backstage) {
         name: cluster.name,
         namespaces: cluster.namespaces,
         ...tokenOf(cluster, account),
-        ...perCluster(cluster),
+        ...perCluster?.(cluster),
       })),
     };
   };

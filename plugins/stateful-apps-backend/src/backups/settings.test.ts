@@ -40,7 +40,7 @@ describe('statefulApps.backups.schedule', () => {
   ])('quotes %j as it is written', schedule => {
     expect(scheduleWarnings(read({ schedule }))).toEqual([
       expect.stringContaining(
-        `backups.schedule is invalid. "${JSON.stringify(schedule)}"`,
+        `and nothing expires. "${JSON.stringify(schedule)}"`,
       ),
     ]);
   });

@@ -10,6 +10,13 @@ import { Alert, AlertSource, Message } from './Alert';
 import { AlertRow, AlertTable } from './AlertTable';
 import { AppCase, AppCases, FLEET_PAGE } from './AppCases';
 
+const FIXED: Notice = {
+  title: 'A reported problem with the setup of backups is fixed',
+  description:
+    'The backend has started without it. The setup check lists any others.',
+  severity: 'low',
+};
+
 /** After an outage of the store, each app fails when its next backup is due. */
 const BACKUP_PAUSE_MS = 6 * 3_600_000;
 
@@ -153,10 +160,3 @@ export class AdminAlerts implements AlertSource<AdminAlert> {
     };
   }
 }
-
-const FIXED: Notice = {
-  title: 'A reported problem with the setup of backups is fixed',
-  description:
-    'The backend has started without it. The setup check lists any others.',
-  severity: 'low',
-};

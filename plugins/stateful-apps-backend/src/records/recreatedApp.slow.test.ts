@@ -25,11 +25,13 @@ async function recreate() {
 }
 
 async function isLossReported() {
-  const { adviceReasons = [] } = await stage.until(async () => {
+  const { verdict } = await stage.until(async () => {
     const { body } = await stage.api('');
-    return body.verdict?.state === 'healthy' ? body : undefined;
-  }, 'a healthy app');
-  return adviceReasons.includes('VolumeLost');
+    return body.set?.readyReplicas === 1 && body.verdict.state !== 'unknown'
+      ? body
+      : undefined;
+  }, 'a ready app');
+  return verdict.reason === 'VolumeLost';
 }
 
 it('reports the PVCs of a recreated app, unless the plugin deleted them', async () => {

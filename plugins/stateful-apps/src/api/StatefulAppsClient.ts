@@ -18,10 +18,10 @@ import {
   ForecastQuestion,
   ForecastView,
   HostConfirmation,
-  LossAcceptance,
   LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
+  LossAcceptance,
   NodesView,
   PreflightReport,
   RecoveryCheckView,
@@ -114,11 +114,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<TimelineView> {
     const query = withoutEmpty(page);
-    return this.#json(
-      `GET ${APP_PATH}/timeline`,
-      { path: ref, query },
-      options,
-    );
+    const request = { path: ref, query };
+    return this.#json(`GET ${APP_PATH}/timeline`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getTrends} */
@@ -193,11 +190,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
       );
     }
     const query = withoutEmpty(repairPlanQuery(request));
-    return this.#json(
-      `GET ${APP_PATH}/repair-plan`,
-      { path: ref, query },
-      options,
-    );
+    const input = { path: ref, query };
+    return this.#json(`GET ${APP_PATH}/repair-plan`, input, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.deleteApp} */
@@ -206,11 +200,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     { dryRun, ...body }: Parameters<Required<StatefulAppsApi>['deleteApp']>[1],
     options?: RequestOptions,
   ): Promise<DeleteAppResult> {
-    return this.#json(
-      `POST ${APP_PATH}/deletion`,
-      { path: ref, query: { dryRun }, body },
-      options,
-    );
+    const request = { path: ref, query: { dryRun }, body };
+    return this.#json(`POST ${APP_PATH}/deletion`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.approveRepair} */
@@ -219,11 +210,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     approval: RepairApproval,
     options?: RequestOptions,
   ): Promise<RepairRun> {
-    return this.#json(
-      `POST ${APP_PATH}/repairs`,
-      { path: ref, body: approval },
-      options,
-    );
+    const request = { path: ref, body: approval };
+    return this.#json(`POST ${APP_PATH}/repairs`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getRepairs} */
@@ -250,11 +238,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     body: LossAcceptance,
     options?: RequestOptions,
   ): Promise<void> {
-    await this.#json(
-      `POST ${APP_PATH}/accepted-losses`,
-      { path: ref, body },
-      options,
-    );
+    const request = { path: ref, body };
+    await this.#json(`POST ${APP_PATH}/accepted-losses`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.confirmHosts} */
@@ -263,11 +248,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     body: HostConfirmation,
     options?: RequestOptions,
   ): Promise<void> {
-    await this.#json(
-      `POST ${APP_PATH}/host-confirmations`,
-      { path: ref, body },
-      options,
-    );
+    const request = { path: ref, body };
+    await this.#json(`POST ${APP_PATH}/host-confirmations`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.cancelRepair} */
@@ -318,11 +300,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     question: ForecastQuestion,
     options?: RequestOptions,
   ): Promise<ForecastView> {
-    return this.#json(
-      `POST ${APP_PATH}/forecast`,
-      { path: ref, body: question },
-      options,
-    );
+    const request = { path: ref, body: question };
+    return this.#json(`POST ${APP_PATH}/forecast`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getDrainOrder} */
@@ -346,11 +325,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
     ref: AppRef,
     options?: RequestOptions,
   ): Promise<RecoveryCheckView> {
-    return this.#json(
-      `POST ${APP_PATH}/recovery-check`,
-      { path: ref },
-      options,
-    );
+    const request = { path: ref };
+    return this.#json(`POST ${APP_PATH}/recovery-check`, request, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getLogs} */

@@ -132,22 +132,27 @@ it('promises only what the storage keeps, and reports every loss', async () => {
             world.lose(event, names);
           await pass(MINUTE);
           await pass(wait);
+          const alerts = rig.alerts
+            .slice(told)
+            .filter(it => it.description?.includes(names[0]));
+          expect({
+            event,
+            alerts,
+            state: rig.protectionOf(app).state,
+            pruned: sound.filter(it => !world.hasSoundCopy(it)),
+          }).toMatchObject(
+            isLost
+              ? { alerts: [{ severity: 'high' }], state: 'failing' }
+              : { pruned: [] },
+          );
           if (isLost) {
             seen.losses += 1;
-            const alerts = rig.alerts
-              .slice(told)
-              .filter(it => it.description?.includes(names[0]));
-            expect({ event, alerts }).toMatchObject({
-              alerts: [{ severity: 'high' }],
-            });
-            expect(rig.protectionOf(app).state).toBe('failing');
             app.objects.statefulSet.annotations[
               'stateful-apps.io/accepted-loss'
             ] = new Date(rig.clock.now()).toISOString();
             await pass(MINUTE);
             await pass(MINUTE);
-          } else
-            expect(sound.filter(it => !world.hasSoundCopy(it))).toEqual([]);
+          }
 
           const { state, volumes = [] } = rig.protectionOf(app);
           const promised = LOSS_KINDS.flatMap(loss =>

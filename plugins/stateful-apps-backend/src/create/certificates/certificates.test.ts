@@ -195,7 +195,9 @@ describe('certificates that 0.10.0 issued', () => {
       now,
     });
     const leaf = new X509Certificate(certificate);
-    expect(leaf.checkIssued(new X509Certificate(released.authority))).toBe(true);
+    expect(leaf.checkIssued(new X509Certificate(released.authority))).toBe(
+      true,
+    );
     expect(leaf.verify(keys.publicKey)).toBe(true);
     expect(
       await renewalReason({ ...released, certificate, names, crypto, now }),

@@ -29,7 +29,7 @@ function checkProperty(checks: readonly SharedCheck[], examples = EXAMPLES) {
 
 describe('a plan that can be approved', () => {
   it('does no unnamed harm under random hazards', async () => {
-    await checkProperty(SHARED_CHECKS, []);
+    await expect(checkProperty(SHARED_CHECKS, [])).resolves.toBeUndefined();
   }, 60_000);
 
   it.each(SHARED_CHECKS)(
