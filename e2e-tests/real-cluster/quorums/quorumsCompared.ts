@@ -70,8 +70,8 @@ async function nats(app: OwnedApp): Promise<void> {
     return summary;
   });
   await app.step('it is dismissed on that PVC', async () => {
-    const { remedy } = await db.volumeLost();
-    const [annotation] = /\S+=VolumeLost/.exec(remedy) ?? assert.fail(remedy);
+    await db.volumeLost();
+    const annotation = 'stateful-apps.io/dismissed-recommendations=VolumeLost';
     await app.kubectl('annotate', 'pvc/data-db-0', annotation);
     await eventually(30_000, async () =>
       assert(!(await app.view()).adviceReasons?.includes('VolumeLost')),

@@ -131,6 +131,7 @@ export class Lifetime {
         `Dead end: ${reason}. ${sentence} ${next?.sentence}`,
       );
       if (state !== 'needs-person' || presses === MAX_BUTTONS) continue;
+      if (reason === 'VolumeLost' && !next?.requests) await this.#acceptLoss();
       const offers: RepairRequest[] =
         next?.requests ??
         (reason === 'RecreatedEmpty' ? await this.#afterLoss() : []);
@@ -151,13 +152,17 @@ export class Lifetime {
     if (error) return [];
     if (recovery?.backupId)
       return [{ repair: 'restore', backup: recovery.backupId }];
-    this.owner.tell('The loss is accepted.');
     this.owner.ledger.discard();
+    await this.#acceptLoss();
+    return [];
+  }
+
+  async #acceptLoss(): Promise<void> {
+    this.owner.tell('The loss is accepted.');
     await this.stage.annotate(
       ANNOTATION_ACCEPTED_LOSS,
       new Date(this.stage.now()).toISOString(),
     );
-    return [];
   }
 }
 
