@@ -123,7 +123,7 @@ export class ClusterApi {
     } finally {
       await this.request('POST', classes, {
         ...saved,
-        metadata: { name: 'standard' },
+        metadata: { name: 'standard', annotations: saved.metadata.annotations },
       });
     }
   }
