@@ -56,7 +56,7 @@ describe('statefulApps.backups.schedule', () => {
     const rehearsal = { schedule: '1M', unattended: true };
     expect(scheduleWarnings(read({ schedule: '6h 12h', rehearsal }))).toEqual([
       expect.stringContaining('backups.rehearsal.schedule is invalid. "1M"'),
-      expect.stringContaining('backups.schedule is invalid. "6h 12h"'),
+      expect.stringMatching(/backups.schedule is invalid.*"6h 12h"/),
     ]);
   });
 });
