@@ -29,9 +29,9 @@ const PINS = {
   '@backstage/plugin-signals-backend': '0.3.19',
 };
 
-/** create-app only copies files here, but exits on any Node.js except 22 and 24. */
+/** create-app only copies files here, but exits on any Node.js except a recent 22 or 24. */
 const AS_NODE_24 = `data:text/javascript,${encodeURIComponent(
-  'Object.defineProperty(process.versions,`node`,{value:`24.0.0`})',
+  'Object.defineProperty(process.versions,`node`,{value:`24.99.0`})',
 )}`;
 
 async function createApp(folder, flags) {
