@@ -29,17 +29,11 @@ const PINS = {
   '@backstage/plugin-signals-backend': '0.3.19',
 };
 
-/** create-app only copies files here, but exits on any Node.js except a recent 22 or 24. */
-const AS_NODE_24 = `data:text/javascript,${encodeURIComponent(
-  'Object.defineProperty(process.versions,`node`,{value:`24.99.0`})',
-)}`;
-
 async function createApp(folder, flags) {
   process.env.BACKSTAGE_APP_NAME = 'install-test';
   const { code, output } = await npm([
     'exec',
     '--yes',
-    `--node-options=--import=${AS_NODE_24}`,
     `--prefix=${dirname(folder)}`,
     '--',
     '@backstage/create-app@latest',
