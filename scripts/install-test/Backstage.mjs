@@ -66,11 +66,9 @@ export class Backstage {
   async create() {
     await createApp(this.folder, []);
     this.edit('package.json', text => setEntries(text, 'resolutions', PINS));
-    // The template's Yarn crashes on Node.js 24.20 and later, so such a user has updated it.
-    if (this.node === process.execPath) {
-      const [, path] = /^yarnPath: (.+)$/m.exec(this.read('.yarnrc.yml'));
-      copyFileSync(await fetchYarn(), join(this.folder, path));
-    }
+    // The template's Yarn can crash while it resolves, so the manual has users update it.
+    const [, path] = /^yarnPath: (.+)$/m.exec(this.read('.yarnrc.yml'));
+    copyFileSync(await fetchYarn(), join(this.folder, path));
     if (this.newest) await this.#bump('.', 'packages/app', 'packages/backend');
     await this.yarn('install', '--mode=update-lockfile');
   }
