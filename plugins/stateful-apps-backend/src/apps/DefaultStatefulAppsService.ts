@@ -6,6 +6,7 @@ import {
   AppRef,
   AppStreamMessage,
   AppView,
+  BackupRun,
   ClusterForecastRequest,
   ClusterForecastView,
   DescribedEntitiesView,
@@ -44,7 +45,7 @@ import { AppLogs } from '../logs/AppLogs';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { HistoryStore } from '../records/HistoryStore';
 import { AppLookup } from '../status/AppLookup';
-import { AppStore } from '../status/AppStore';
+import { AppRecord, AppStore } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
@@ -86,6 +87,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       deleted?: DeletedApps;
       history: HistoryStore;
       timelines: TimelineStore;
+      scheduledRuns?: (record: AppRecord) => Promise<BackupRun[]>;
       logs: AppLogs;
       viewers: ViewerTracker;
       catalog: CatalogService;
@@ -158,7 +160,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     if (items.length === 0 && !before) apps.record(ref);
     const nextCursor = next && encodeCursor([next.at, next.id]);
     const asOf = clusters.asOf(ref.cluster, ref.namespace);
-    return { asOf, items, ...(nextCursor && { nextCursor }) };
+    const record = before ? undefined : this.options.store.get(ref);
+    const runs = record && (await this.options.scheduledRuns?.(record));
+    return {
+      asOf,
+      items,
+      ...(runs?.[0] && { scheduledRuns: runs }),
+      ...(nextCursor && { nextCursor }),
+    };
   }
 
   async getAdvice(ref: AppRef): Promise<AdviceView> {

@@ -1,3 +1,5 @@
+import { BackupRuns } from '../backups/runs/BackupRuns';
+import { BackupStates, setKeyOf } from '../backups/runs/BackupStates';
 import { FeatureContext } from '../core/FeatureContext';
 import { CreateSettings } from '../create/settings';
 import { DeletedApps } from '../deletedApps/DeletedApps';
@@ -20,7 +22,14 @@ export function createAppsService(
   const logs = new AppLogs(options);
   options.teardown.add(() => logs.stop());
   const entities = new AppEntities(options);
-  const inner = new DefaultStatefulAppsService({ ...options, logs, entities });
+  const runs = new BackupRuns(options.knex);
+  const states = new BackupStates(options.knex, options.clock);
+  const inner = new DefaultStatefulAppsService({
+    ...options,
+    logs,
+    entities,
+    scheduledRuns: record => runs.scheduled(setKeyOf(record), states),
+  });
   const authorized = new AuthorizedStatefulAppsService({ ...options, inner });
   return new AuditedStatefulAppsService({ ...options, inner: authorized });
 }

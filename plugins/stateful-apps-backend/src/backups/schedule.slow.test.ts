@@ -80,6 +80,14 @@ describe('scheduled backups', () => {
     stage = await BackupDriver.start({ backups: { schedule: undefined } });
     expect(await succeeded(1)).toMatchObject([{ trigger: 'schedule' }]);
     expect((await stage.list()).schedule?.text).toBe('6h');
+    await stage.pass(10_000);
+    const { schedule } = (await stage.api('')).body.protection;
+    expect(schedule).toMatchObject({ text: '6h', intervalSeconds: 6 * 3600 });
+    const hours = (Date.parse(schedule.nextAt) - stage.now()) / 3_600_000;
+    expect(hours).toBeCloseTo(6, 1);
+    expect((await stage.api('/timeline')).body.scheduledRuns).toMatchObject([
+      { state: 'succeeded' },
+    ]);
   });
 
   it('run once per due time on two backends, and apply retention', async () => {
@@ -220,5 +228,9 @@ describe('scheduled backups', () => {
     expect(stage.audited).toContainEqual(
       expect.objectContaining({ actionType: 'rehearse', trigger: 'schedule' }),
     );
+    const tried = await stage.until(
+      async () => (await stage.api('')).body.protection.lastRestore,
+    );
+    expect(tried.kind).toBe('rehearsal');
   });
 });

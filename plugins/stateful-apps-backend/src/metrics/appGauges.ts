@@ -67,6 +67,7 @@ export function appGauges(sources: AppSources): Gauge[] {
       };
       return [[measured, attributes]];
     });
+  const ifSaved = (record: AppRecord) => backupsOf(record, backups) && NO_VALUE;
   return [
     {
       name: 'stateful_apps.apps',
@@ -150,6 +151,47 @@ export function appGauges(sources: AppSources): Gauge[] {
       description:
         '1 if backups or scheduled snapshots work, 0 if the latest failed or is overdue. With a schedule, also 0 if none exists or the status is unreadable for 5 minutes. Otherwise -1.',
       read: () => perApp(record => backupOk(record, sources)),
+    },
+    {
+      name: 'stateful_apps.schedule.interval_seconds',
+      description:
+        'The longest time between two scheduled backups or snapshot sets that start on time. -1 without a schedule.',
+      unit: 's',
+      read: () =>
+        perApp(
+          it => it.view.protection?.schedule?.intervalSeconds ?? ifSaved(it),
+        ),
+    },
+    {
+      name: 'stateful_apps.schedule.next_run_seconds',
+      description:
+        'Time until the next scheduled backup or snapshot set can start. 0 if one is due or running, -1 if none can start.',
+      unit: 's',
+      read: () =>
+        perApp(record => {
+          const { schedule } = record.view.protection ?? {};
+          if (!schedule) return ifSaved(record);
+          if (!schedule.nextAt) return schedule.isRunning ? 0 : NO_VALUE;
+          return Math.max(0, Date.parse(schedule.nextAt) - clock.now()) / 1000;
+        }),
+    },
+    {
+      name: 'stateful_apps.restore.age_seconds',
+      description:
+        'Time since a restore was last tried. The kind is restore, rehearsal or copy, or never with the value -1.',
+      unit: 's',
+      read: () =>
+        perApp(
+          record => {
+            const { lastRestore, newestAt } = record.view.protection ?? {};
+            if (!lastRestore) return newestAt ? NO_VALUE : ifSaved(record);
+            const ms = clock.now() - Date.parse(lastRestore.triedAt);
+            return Math.max(0, ms) / 1000;
+          },
+          ({ view }) => ({
+            kind: view.protection?.lastRestore?.kind ?? 'never',
+          }),
+        ),
     },
   ];
 }

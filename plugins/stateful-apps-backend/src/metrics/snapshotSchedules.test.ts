@@ -76,3 +76,27 @@ it('counts a failing schedule as a problem for administrators, until it is known
   expect(find('unknown', 'backup')).toBeUndefined();
   expect(find('protected', 'backup')).toMatchObject({ told: undefined });
 });
+
+it.each([
+  [undefined, -1, 'never'],
+  [{ kind: 'copy', triedAt: lastAt }, 3600, 'copy'],
+])(
+  'exports the schedule, and the last restore %j',
+  (lastRestore, age, kind) => {
+    const nextAt = '2027-01-05T10:05:00Z';
+    const schedule = { text: '5m', intervalSeconds: 3600, nextAt };
+    const view = {
+      ...makeView({}),
+      protection: { schedule, lastRestore, newestAt: lastAt },
+    };
+    const store = { records: () => [{ view }] };
+    const samples = appGauges({ store, clock } as any)
+      .filter(it => /\.(schedule|restore)\./.test(it.name))
+      .flatMap(it => it.read());
+    expect(samples).toMatchObject([
+      [3600, {}],
+      [300, {}],
+      [age, { kind }],
+    ]);
+  },
+);

@@ -1,4 +1,6 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { recordStartedCopies } from '../backups/trials/recordStartedCopies';
+import { RestoreTrials } from '../backups/trials/RestoreTrials';
 import { RestoreSource } from '../backups/types';
 import { PluginContext } from '../context/createContext';
 import { FeatureContext } from '../core/FeatureContext';
@@ -30,13 +32,16 @@ export async function loadRunStatus(context: PluginContext, store: AppStore) {
   const runs = new CurrentRuns(context);
   // The first status of an app must already know its run.
   await runs.refresh();
+  const trials = new RestoreTrials(context);
+  await trials.refresh();
   const traces = new RepairTraces(context);
   const recoveries = new RecoveryResults(store);
   const repairs = (ref: AppRef) => ({
     ...traces.of(ref),
     recovery: recoveries.of(ref),
+    restoreTrial: trials.of(ref),
   });
-  return { runs, recoveries, repairs };
+  return { runs, recoveries, trials, repairs };
 }
 
 /** Starts the executor, unless repairs are disabled. The service audits, then authorizes each call. */
@@ -45,6 +50,7 @@ export function startRepairs(
     settings: RepairSettings;
     runs: CurrentRuns;
     recoveries: RecoveryResults;
+    trials: RestoreTrials;
     restoreSource?: RestoreSource;
     createdApps: CreatedApps;
     countRepair: (run: RepairRun) => void;
@@ -92,6 +98,10 @@ export function startRepairs(
     startUnattended(shutdown: AbortSignal) {
       void recoveryChecks.runUnattended(shutdown);
       void expireCopies(options, shutdown);
+      // Restores, rehearsals and copies all require repairs.
+      if (settings.off !== undefined) return;
+      void options.trials.poll(shutdown);
+      void recordStartedCopies(options, shutdown);
     },
   };
 }

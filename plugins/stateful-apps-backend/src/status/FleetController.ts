@@ -58,6 +58,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
       history: HistoryStore;
       viewers: ViewerTracker;
       recoveries?: Pick<RunLookup, 'subscribe'>;
+      trials?: Pick<RunLookup, 'subscribe'>;
       providers?: readonly MemberParser[];
       faults?: readonly StartupFault[];
       /** Called with every probe that was not cancelled. */
@@ -69,7 +70,12 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#unsubscribe = [
       options.fleet.subscribe(it => this.#onChange(it)),
       options.timeline.subscribe(update => this.#onTimeline(update)),
-      ...[options.backups, options.runs, options.recoveries].flatMap(
+      ...[
+        options.backups,
+        options.runs,
+        options.recoveries,
+        options.trials,
+      ].flatMap(
         source =>
           source?.subscribe(ref =>
             this.#controllers.get(ref.cluster)?.requeue(ref),

@@ -46,7 +46,10 @@ export interface InheritanceLookup {
 /** Returns what an app's repairs left behind, and its last recovery check. Empty until that is loaded. */
 export type RepairLookup = (
   ref: AppRef,
-) => Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded' | 'recovery'>;
+) => Pick<
+  AppInputs,
+  'savedAt' | 'leftOut' | 'discarded' | 'recovery' | 'restoreTrial'
+>;
 
 /** Provides an app's current inputs for results that are computed on demand. */
 export interface InputsSource {

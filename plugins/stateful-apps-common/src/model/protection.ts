@@ -71,6 +71,29 @@ export interface LossAcceptance {
   at: string;
 }
 
+/** When an app's backups or scheduled snapshots are taken. @public */
+export interface ProtectionSchedule {
+  /** The schedule as it is written. If it is invalid, the other fields describe the default that runs. */
+  text: string;
+  /** The longest time between two runs that start on time. Snapshots are at least an hour apart. */
+  intervalSeconds: number;
+  /** The earliest start of the next run, which is due if this is in the past. Absent with `isRunning`, and while no run can start. */
+  nextAt?: string;
+  /** Set while a set of snapshots is being taken. */
+  isRunning?: true;
+}
+
+/** The last time that a backup or a snapshot was read back. @public */
+export interface RestoreTrial {
+  /**
+   * - `restore`: a restore of volumes or of a Consul backup finished. Putting back replaced volumes does not count.
+   * - `rehearsal`: a Consul backup was restored in a scratch pod.
+   * - `copy`: a pod started with a copy of a snapshot. The app did not open its files.
+   */
+  kind: 'restore' | 'rehearsal' | 'copy';
+  triedAt: string;
+}
+
 /** Whether an app's data can be brought back. Only evidence gives `protected`. @public */
 export interface Protection {
   state: ProtectionState;
@@ -78,6 +101,10 @@ export interface Protection {
   reason: string;
   /** When the newest backup or ready snapshot was taken, even a manual one. */
   newestAt?: string;
+  /** Absent if no schedule applies, and until its status has been read. */
+  schedule?: ProtectionSchedule;
+  /** Absent if no restore was ever tried. */
+  lastRestore?: RestoreTrial;
   /** For each loss, the worst answer of any PVC. Absent if no PVC has a current copy. */
   survives?: {
     pvc: SurvivalAnswer;

@@ -1,3 +1,4 @@
+import { BackupRun } from './backup';
 import { Evidence, HealthState } from './health';
 
 /**
@@ -54,6 +55,12 @@ export interface TimelineView {
   asOf: string;
   /** Newest first. @remarks `maxItems: 200` */
   items: TimelineEntry[];
+  /**
+   * The newest runs of the app's schedule, newest first. For snapshots, `backupId` names the set,
+   * and a run is `running` until its set is ready. Only on the first page, and absent if there are none.
+   * @remarks `maxItems: 50`
+   */
+  scheduledRuns?: BackupRun[];
   /** Pass this as `cursor=` to get older entries. Absent on the last page. */
   nextCursor?: string;
 }

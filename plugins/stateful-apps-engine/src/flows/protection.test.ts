@@ -243,3 +243,26 @@ it('offers the newest snapshot from before a page was lost', () => {
     { repair: 'restore-volumes', snapshot: 'good', ordinal: 1 },
   ]);
 });
+
+it('shows a tried restore only to the app that it was tried for', () => {
+  const app = manual();
+  const shown = (hours: number, setUid?: string) => {
+    const restoreTrial = { kind: 'restore', triedAt: ago(app, hours), setUid };
+    return protection({ ...app, restoreTrial }).lastRestore;
+  };
+  expect(shown(200, app.statefulSet.uid)).toEqual({
+    kind: 'restore',
+    triedAt: ago(app, 200),
+  });
+  expect(shown(1, 'earlier')).toBeUndefined();
+  expect(shown(1)).toBeDefined();
+  expect(shown(200)).toBeUndefined();
+});
+
+it('says that the snapshots of etcd are restored by hand', () => {
+  const reasonOf = options => protection(scheduled(options)).reason;
+  expect(reasonOf({ replicas: 3, image: 'etcd' })).toMatch(
+    /by hand.*snapshots\.md#restore-etcd/,
+  );
+  expect(reasonOf({})).not.toContain('by hand');
+});

@@ -14,6 +14,18 @@ export const timelineMessages = {
   older: 'Show older entries',
   unfold: 'Show its events ({{total}})',
   fold: 'Hide its events ({{total}})',
+  runs: {
+    title: 'Scheduled runs',
+    summary:
+      'Scheduled runs since {{since}}: {{succeeded}} succeeded, {{failed}} failed.',
+    unfold: 'Show the runs ({{total}})',
+    fold: 'Hide the runs ({{total}})',
+    result: 'Result',
+    details: 'Copy or error',
+    running: 'Not finished',
+    succeeded: 'Succeeded',
+    failed: 'Failed',
+  },
   openRun: 'Steps and report',
   export: 'Save as Markdown',
   exportFailed: 'The timeline could not be saved: {{message}}',

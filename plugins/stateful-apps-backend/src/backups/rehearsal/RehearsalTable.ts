@@ -6,6 +6,7 @@ import { appColumns } from '../../lib/database/queries';
 
 interface Row extends AppRef {
   id: string;
+  set_uid: string | null;
   backup_id: string;
   rehearsal: string;
   running_app: string | null;
@@ -18,12 +19,18 @@ export class RehearsalTable {
   constructor(private readonly knex: Knex) {}
 
   /** @throws ConflictError if the app already has a running rehearsal. */
-  async insert(ref: AppRef, rehearsal: Rehearsal, pod: string): Promise<void> {
+  async insert(
+    ref: AppRef,
+    rehearsal: Rehearsal,
+    pod: string,
+    setUid?: string,
+  ): Promise<void> {
     const app = appColumns(ref);
     await this.#rows()
       .insert({
         ...app,
         id: rehearsal.id,
+        set_uid: setUid ?? null,
         backup_id: rehearsal.backupId,
         rehearsal: JSON.stringify(rehearsal),
         running_app: createHash('sha256')

@@ -7,6 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  appUidOf,
   cleanText,
   matchesNamespace,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -94,7 +95,9 @@ export class Rehearsals {
       startedAt: this.#now(),
       ...(startedBy && { startedBy }),
     };
-    await this.#table.insert(ref, rehearsal, scratchPodName(ref, rehearsal.id));
+    const set = this.options.inputs(ref)?.statefulSet;
+    const pod = scratchPodName(ref, rehearsal.id);
+    await this.#table.insert(ref, rehearsal, pod, set && appUidOf(set));
     const run: Promise<void> = this.#run(ref, backup, rehearsal)
       .catch(error => this.#warn('Cannot record a rehearsal', error))
       .finally(() => this.#runs.delete(run));

@@ -6,7 +6,7 @@ import {
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import { appColumns } from '../../lib/database/queries';
-import { SetKey } from './BackupStates';
+import { BackupStates, SetKey } from './BackupStates';
 
 const TABLE = 'backup_runs';
 const MAX_LISTED = 50;
@@ -102,6 +102,27 @@ export class BackupRuns {
       ])
       .limit(MAX_LISTED);
     return rows.map(toRun);
+  }
+
+  /** The newest scheduled runs that had something to save, newest first. */
+  async scheduled(set: SetKey, states: BackupStates): Promise<BackupRun[]> {
+    const rows = await this.#of(set)
+      .where({ trigger: 'schedule' })
+      .where(it =>
+        it.whereNot({ state: 'succeeded' }).orWhereNotNull('backup_id'),
+      )
+      .orderBy('started_at', 'desc')
+      .limit(MAX_LISTED);
+    const { open_set_run_id: openId } = await states.get(set);
+    // A snapshot's run ends when it has created its set, which can still fail.
+    return rows
+      .map(toRun)
+      .map(toRunView)
+      .map(run =>
+        run.id === openId && run.state === 'succeeded'
+          ? { ...run, state: 'running', finishedAt: undefined }
+          : run,
+      );
   }
 
   /** The finished runs that started at or after `from`, newest first. */

@@ -9,10 +9,10 @@ import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../status/AppStore';
 import { InputsSource } from '../../status/sources';
 import { BackupStorage } from '../repository/createBackupStorage';
-import { BackupSettings, scheduleOf } from '../settings';
+import { BackupSettings, isActive, scheduleOf } from '../settings';
 import { BackupState } from './BackupStates';
 import { Reading } from './BackupStatuses';
-import { isOutdated } from './dueTimes';
+import { isOutdated, timingOf } from './dueTimes';
 
 /** The list also changes without a run: a file is found damaged, or found again after a database loss. */
 const RELIST_MS = 60_000;
@@ -65,8 +65,13 @@ export class ConsulStatus {
     const stored = await this.#cached(key, record, state);
     const report = this.#reportOf(record, state, stored);
     const status = forAnyViewer(report.status);
+    const schedule = scheduleOf(this.options.settings, record.statefulSet);
+    const { dueAt } = report;
     const known = {
       status,
+      ...(isActive(schedule) && {
+        timing: { ...timingOf(schedule), ...(dueAt && { nextAt: dueAt }) },
+      }),
       oldestAt: ownBackups(record, stored.backups).at(-1)?.createdAt,
       location: this.options.storage.store.copyLocation,
       ...(report.isLost && { lastError: 'its file is gone or unreadable' }),

@@ -1,7 +1,9 @@
+import { ProtectionSchedule } from '@stateful-apps/backstage-plugin-common';
 import { Clock, isoTime } from '../../lib/clock';
 import { nextDueAt } from '../../lib/schedule';
 import { isActive, Schedule } from '../settings';
 import { BackupState, BackupStates, SetKey } from './BackupStates';
+import { longestIntervalMs } from './longestInterval';
 
 /** A run that starts this soon after its due time keeps the rhythm. */
 const ON_TIME_MS = 10_000;
@@ -46,6 +48,15 @@ export function dueAfter(
 ): string {
   const delay = Date.parse(startedAt) - Date.parse(dueAt);
   return nextDueAt(parsed, Date.parse(delay <= ON_TIME_MS ? dueAt : startedAt));
+}
+
+/** @param spacingMs - The least time between two runs, whatever the schedule says. */
+export function timingOf(
+  { text, parsed }: Schedule,
+  spacingMs = 0,
+): ProtectionSchedule {
+  const ms = Math.max(longestIntervalMs(parsed), spacingMs);
+  return { text, intervalSeconds: Math.ceil(ms / 1000) };
 }
 
 /** A copy can be dated this long before its run, because the storage has its own clock. */

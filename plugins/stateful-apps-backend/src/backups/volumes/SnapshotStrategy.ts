@@ -1,4 +1,7 @@
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  ProtectionSchedule,
+} from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { backupStatusOf } from '@stateful-apps/engine/backups';
 import {
@@ -19,7 +22,7 @@ import { BackupStrategy, Turn } from '../runs/BackupScheduler';
 import { BackupSlots } from '../runs/BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from '../runs/BackupStates';
 import { Reading } from '../runs/BackupStatuses';
-import { dueAfter, isOutdated, syncDueTime } from '../runs/dueTimes';
+import { dueAfter, isOutdated, syncDueTime, timingOf } from '../runs/dueTimes';
 import { RunTracker } from '../runs/RunTracker';
 import { isActive, Schedule, scheduleOf } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from './settings';
@@ -117,7 +120,7 @@ export class SnapshotStrategy implements BackupStrategy {
       return state;
     }
     const { backup_due_at: dueAt, set_started_at: startedAt } = state;
-    if (turn.isBeingRepaired || !dueAt) return state;
+    if (turn.repair || !dueAt) return state;
     if (startedAt !== turn.state.set_started_at) return state;
     if (startedAt && state.open_set_run_id) {
       if (seen.outcome) await this.#end(turn, state, schedule, change);
@@ -130,12 +133,9 @@ export class SnapshotStrategy implements BackupStrategy {
       return state;
     }
     if (clock.now() < this.#earliestStart(state, seen)) return state;
-    const isOwed =
-      seen.hasNewClaim ||
-      state.last_error !== null ||
-      isOutdated(schedule, seen.lastAt, dueAt);
     const isDue =
-      dueAt <= now || (isOwed && (await change({ backup_due_at: now })));
+      dueAt <= now ||
+      (isOwed(schedule, state, seen) && (await change({ backup_due_at: now })));
     if (isDue) await this.#takeIfReady(turn, state, seen);
     return state;
   }
@@ -166,6 +166,10 @@ export class SnapshotStrategy implements BackupStrategy {
     return {
       known: {
         status,
+        timing: {
+          ...timingOf(schedule, SET_SPACING_MS),
+          ...this.#nextRun(state, seen, schedule),
+        },
         ...(error && { lastError: error }),
         ...(unsupported && { unsupported }),
       },
@@ -177,6 +181,34 @@ export class SnapshotStrategy implements BackupStrategy {
         dueAt,
       },
     };
+  }
+
+  /** The set that is being taken, or when `poll` starts the next one. */
+  #nextRun(
+    state: BackupState,
+    seen: Seen,
+    schedule: Schedule,
+  ): Pick<ProtectionSchedule, 'nextAt' | 'isRunning'> {
+    const { backup_due_at: dueAt, set_started_at: startedAt } = state;
+    if (startedAt && state.open_set_run_id) {
+      // The next start is known once the end of this set is recorded.
+      const hasEnded = seen.outcome ?? this.#isMissing(state, seen);
+      return hasEnded ? {} : { isRunning: true };
+    }
+    if (!dueAt) return {};
+    const due = Date.parse(dueAt);
+    const isEarly =
+      due > this.options.clock.now() && isOwed(schedule, state, seen);
+    const at = Math.max(this.#earliestStart(state, seen), isEarly ? 0 : due);
+    return { nextAt: new Date(at).toISOString() };
+  }
+
+  /** Whether the open set was rejected or deleted. The watch gets time to show a new set. */
+  #isMissing(state: BackupState, seen: Seen): boolean {
+    const own = Date.parse(state.set_started_at!);
+    const isNew =
+      !state.last_error && this.options.clock.now() < own + REREAD_MS;
+    return seen.isKnown && seen.startedAt < own - REREAD_MS && !isNew;
   }
 
   /** When the next set should start. An open set that started in time is not late, however long its upload takes. */
@@ -333,6 +365,15 @@ export class SnapshotStrategy implements BackupStrategy {
           : undefined,
     };
   }
+}
+
+/** Whether a set is required before its due time. */
+function isOwed(schedule: Schedule, state: BackupState, seen: Seen): boolean {
+  return (
+    seen.hasNewClaim ||
+    state.last_error !== null ||
+    isOutdated(schedule, seen.lastAt, state.backup_due_at)
+  );
 }
 
 /** A schedule that changed after the set had started already has its next due time. */

@@ -32,6 +32,8 @@ async function sh(pod: string, script: string): Promise<string> {
 }
 
 const listed = async () => (await driver.api('')).body.snapshots.copy;
+const lastRestore = async () =>
+  (await driver.api('')).body.protection.lastRestore;
 const copyPod = () => driver.world.store.get('pods', 'course', 'web-copy');
 const left = () =>
   ['pods', 'persistentvolumeclaims', 'persistentvolumes', 'endpointslices']
@@ -42,6 +44,7 @@ const gone = () =>
   driver.until(async () => left().length === 0 && !(await listed()), 180_000);
 
 it('has the files of the snapshot beside the live app, until it is deleted', async () => {
+  expect(await lastRestore()).toBeUndefined();
   await sh('web-1', `echo damaged > ${PAGE}`);
   const run = await driver.repair({ ...COPY, ordinal: 1 });
   expect(run).toMatchObject({
@@ -61,14 +64,18 @@ it('has the files of the snapshot beside the live app, until it is deleted', asy
       copy: { snapshot: 'first', ordinal: 1, state: 'provisioned' },
     },
   });
+  const tried = await driver.until(lastRestore, 60_000);
+  expect(tried.kind).toBe('copy');
 
   expect(await driver.repair({ repair: 'delete-copy' })).toMatchObject({
     state: 'done',
   });
   await gone();
+  expect(await lastRestore()).toEqual(tried);
 });
 
-it('shows why its pod does not start', async () => {
+it('shows why its pod does not start, and is then no tried restore', async () => {
+  const tried = await lastRestore();
   const { store } = driver.world;
   const commit = store.commit.bind(store);
   const breaking = jest
@@ -83,6 +90,8 @@ it('shows why its pod does not start', async () => {
   expect(
     await driver.until(async () => (await listed())?.problem, 60_000),
   ).toContain('nowhere/nothing:1');
+  await driver.pass(30_000);
+  expect(await lastRestore()).toEqual(tried);
   await driver.repair({ repair: 'delete-copy' });
   await gone();
 });

@@ -1,15 +1,22 @@
 import {
   ANNOTATION_BACKUP_SCHEDULE,
+  appUidOf,
   asSentence,
   BackupStatus,
   memoize,
   parseBackupSchedule,
   Protection,
+  ProtectionSchedule,
+  RestoreTrial,
 } from '../../common';
 import { hasLostData } from '../checks/app/volumeLost';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
-import { snapshotClassFor, usableSnapshots } from '../volumes/snapshots';
+import {
+  snapshotClassFor,
+  usableSnapshots,
+  whyNeverRestored,
+} from '../volumes/snapshots';
 import { snapshotStorage } from '../volumes/snapshotStorage';
 import { currentCopies } from './currentCopies';
 import { describeRetention } from './describeRetention';
@@ -33,6 +40,7 @@ function scheduleOf(context: AssessContext): {
   status?: BackupStatus;
   error?: string;
   lastError?: string;
+  timing?: ProtectionSchedule;
 } {
   const { backups, snapshotSchedule } = context.inputs;
   if (context.set.app.kind !== 'consul') {
@@ -40,13 +48,14 @@ function scheduleOf(context: AssessContext): {
       ? { ...snapshotSchedule, saves: 'snapshot' }
       : { state: 'off', saves: 'snapshot' };
   }
-  const { status, error, lastError, isScheduled } = backups ?? {};
+  const { status, error, lastError, isScheduled, timing } = backups ?? {};
   const active = isScheduled ? 'active' : 'off';
   return {
     saves: 'backup',
     status,
     error,
     lastError,
+    timing,
     state: error ? 'invalid' : active,
   };
 }
@@ -109,6 +118,15 @@ function whyUnreadable(context: AssessContext): string | undefined {
     : snapshots.unreadable;
 }
 
+function describeNextRun(context: AssessContext): string {
+  const { saves, timing: { isRunning, nextAt } = {} } = scheduleOf(context);
+  if (isRunning) return ` The next ${saves} has not finished yet.`;
+  if (!nextAt) return '';
+  return Date.parse(nextAt) > context.now
+    ? ` The next ${saves} starts at ${nextAt.slice(0, 16).replace('T', ' ')} UTC.`
+    : ` The next ${saves} is due.`;
+}
+
 /** Why the next scheduled run is awaited. */
 function whyPending(context: AssessContext): string | undefined {
   const { state, saves, status } = scheduleOf(context);
@@ -122,11 +140,12 @@ function whyPending(context: AssessContext): string | undefined {
       ? `${copies[0].source} do not cover ${uncovered.name} yet.`
       : undefined;
   if (!status) return 'The status of the schedule has not been read yet.';
+  const next = describeNextRun(context);
   if (status.state !== 'none')
-    return 'No scheduled set covers all of the present PVCs yet.';
+    return `No scheduled set covers all of the present PVCs yet.${next}`;
   return status.lastAt
-    ? `The newest scheduled ${saves} is older than the schedule promises. The next one has not finished yet.`
-    : `The first scheduled ${saves} has not finished yet.`;
+    ? `The newest scheduled ${saves} is older than the schedule promises.${next}`
+    : `The app has no scheduled ${saves}.${next}`;
 }
 
 const unreadable: Rule = context =>
@@ -184,6 +203,29 @@ function judge(context: AssessContext): Judged {
   );
 }
 
+/** Consul is restored from its backups, so only etcd is left. */
+function describeRestoreByHand(context: AssessContext): string {
+  const { set } = context;
+  return set.app.kind !== 'consul' &&
+    whyNeverRestored(set) &&
+    usableSnapshots(context).length > 0
+    ? ' You restore these snapshots by hand: see dist-packages/docs/snapshots.md#restore-etcd.'
+    : '';
+}
+
+/** A trial of an earlier app of this name shows nothing about this app's copies. */
+function lastRestoreOf({
+  set,
+  inputs,
+}: AssessContext): RestoreTrial | undefined {
+  if (!inputs.restoreTrial) return undefined;
+  const { setUid, ...trial } = inputs.restoreTrial;
+  const isOwn = setUid
+    ? setUid === appUidOf(set)
+    : Date.parse(trial.triedAt) >= Date.parse(set.creationTimestamp ?? '');
+  return isOwn ? trial : undefined;
+}
+
 /**
  * Whether the app's data can be brought back. Replicas are no evidence, because
  * they copy a mistaken deletion. A manual snapshot only sets `newestAt`.
@@ -196,10 +238,17 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
     .flatMap(it => it ?? [])
     .sort((a, b) => Date.parse(b) - Date.parse(a));
   const judged = judge(context);
+  const { timing: schedule, state } = scheduleOf(context);
+  const lastRestore = lastRestoreOf(context);
   return {
     ...judged,
-    reason: judged.reason + describeRetention(context),
+    reason:
+      judged.reason +
+      describeRestoreByHand(context) +
+      describeRetention(context),
     ...(newestAt && { newestAt }),
+    ...(schedule && state !== 'off' && { schedule }),
+    ...(lastRestore && { lastRestore }),
     ...(!hasLostData(context) && survivalOf(context)),
   };
 });

@@ -16,3 +16,23 @@ it('exports every page of the filter, and no formula', async () => {
     ),
   );
 });
+
+it('exports the schedule, the newest copy and the last restore', async () => {
+  const protection = {
+    schedule: { text: '5m', intervalSeconds: 3600, nextAt: 'next' },
+    newestAt: 'newest',
+    lastRestore: { kind: 'copy', triedAt: 'tried' },
+  };
+  const items = [protection, {}].map(it => ({ id: 'c/n/a', protection: it }));
+  const csv = await fleetCsv({ listApps: async () => ({ items }) }, {});
+  expect(
+    csv
+      .trim()
+      .split('\r\n')
+      .map(it => it.replaceAll('"', '').split(',').slice(-6).join()),
+  ).toEqual([
+    'schedule,intervalSeconds,nextRun,newestCopy,lastRestore,lastRestoreKind',
+    '5m,3600,next,newest,tried,copy',
+    ',,,,never,',
+  ]);
+});

@@ -40,6 +40,14 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   entities: it => it.entityRefs,
   protection: it => it.protection?.state,
   protectionReason: it => it.protection?.reason,
+  schedule: it => it.protection?.schedule?.text,
+  intervalSeconds: it => it.protection?.schedule?.intervalSeconds,
+  nextRun: ({ protection }) =>
+    protection?.schedule?.isRunning ? 'running' : protection?.schedule?.nextAt,
+  newestCopy: it => it.protection?.newestAt,
+  lastRestore: ({ protection }) =>
+    protection && (protection.lastRestore?.triedAt ?? 'never'),
+  lastRestoreKind: it => it.protection?.lastRestore?.kind,
 };
 
 /** A spreadsheet runs a cell that starts like a formula, even a quoted one. Some locales also start a cell at a semicolon. */

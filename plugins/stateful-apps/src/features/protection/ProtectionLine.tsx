@@ -7,13 +7,14 @@ import {
   ProtectionState,
 } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
-import { Age } from '../../components/Age';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { lastKnown, Tone } from '../../model/appearance';
 import { visibleSentence } from '../../model/text';
 import { SetSchedule } from '../backups/SetSchedule';
+import { GuideLinks } from '../manual/GuideLinks';
+import { ProtectionFacts, ShortProtectionFacts } from './ProtectionFacts';
 import { SurvivalTable } from './SurvivalTable';
 
 /** The states that the filter Not protected selects. */
@@ -65,12 +66,14 @@ export function ProtectionLine(props: {
   const tones = useToneStyles();
   const t = useText();
   if (!protection) return null;
-  const { state, newestAt, survives, volumes } = protection;
+  const { state, newestAt, schedule, survives, volumes } = protection;
   const firstLoss = LOSS_KINDS.find(it => survives?.[it] === 'no');
   const reason = visibleSentence(protection.reason);
   const current = { word: t(`fleet.protection.${state}`), tone: TONES[state] };
   const { word, tone } = props.isOutdated ? lastKnown(current, t) : current;
   const isSelfEvident = state === 'protected' || state === 'unprotected';
+  const mayBeScheduled =
+    state !== 'unprotected' && (!isCell || Boolean(newestAt));
   return (
     <div className={isCell ? classes.cell : classes.line}>
       <div
@@ -82,11 +85,13 @@ export function ProtectionLine(props: {
           ? word
           : t('fleet.protection.labeled', { state: word })}
       </div>
-      {!isCell && <span>{reason}</span>}
-      {isCell && newestAt && (
-        <div className={classes.age}>
-          {t('fleet.protection.newest')} <Age instant={newestAt} />
-        </div>
+      {!isCell && (
+        <span>
+          <GuideLinks text={reason} />
+        </span>
+      )}
+      {isCell && state !== 'no-data' && (
+        <ShortProtectionFacts protection={protection} />
       )}
       {isCell && firstLoss && (
         <div className={classes.age}>
@@ -95,10 +100,10 @@ export function ProtectionLine(props: {
       )}
       {/* The tab also offers to change a working schedule, or to turn it off. */}
       {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
-        <SetSchedule
-          app={app}
-          isChange={state !== 'unprotected' && (!isCell || Boolean(newestAt))}
-        />
+        <SetSchedule app={app} isChange={Boolean(schedule) || mayBeScheduled} />
+      )}
+      {!isCell && state !== 'no-data' && (
+        <ProtectionFacts protection={protection} />
       )}
       {!isCell && volumes && <SurvivalTable volumes={volumes} />}
     </div>

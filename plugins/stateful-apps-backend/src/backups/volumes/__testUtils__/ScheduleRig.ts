@@ -17,6 +17,8 @@ import { startAlerts } from '../../../notifications/__testUtils__/startAlerts';
 import { idOf } from '../../../notifications/AppCases';
 import { AppStore } from '../../../status/AppStore';
 import { readInstallation } from '../../installation';
+import { BackupRuns } from '../../runs/BackupRuns';
+import { BackupStates } from '../../runs/BackupStates';
 import { BackupStatuses } from '../../runs/BackupStatuses';
 import { readBackupSettings } from '../../settings';
 import { createRunParts, startSchedules } from '../../startSchedules';
@@ -110,6 +112,14 @@ export class ScheduleRig {
   protectionOf(app: SimulatedApp, backend = this.backends[0]): Protection {
     const inputs = this.#inputsOf(app, backend);
     return overviewOf(inputs, assessWithClock(inputs, 0).context).protection!;
+  }
+
+  scheduledRunsOf({ objects }: SimulatedApp) {
+    const { knex, clock } = this;
+    return new BackupRuns(knex).scheduled(
+      { cluster: objects.ref.cluster, setUid: appUidOf(objects.statefulSet) },
+      new BackupStates(knex, clock),
+    );
   }
 
   async stop(): Promise<void> {

@@ -79,6 +79,16 @@ describe('delete-snapshot', () => {
     expect(refusalOf(remove('data-db-0-first'))).toContain('Another tool');
   });
 
+  it('says if it is the only set, or the only scheduled one', () => {
+    const notes = () => remove('first').notes.join();
+    expect(notes()).toContain("first is the app's only set.");
+    const { items } = app.snapshots;
+    items.push({ ...items[0], name: 'other', set: 'second' });
+    expect(notes()).not.toContain('only');
+    for (const each of items.slice(0, 2)) each.auto = { setSize: 2 };
+    expect(notes()).toContain("first is the app's only scheduled set.");
+  });
+
   it('states a loss if the PVC is gone', () => {
     app.claims.pop();
     expect(remove('first').loss.sentence).toContain('last copy');

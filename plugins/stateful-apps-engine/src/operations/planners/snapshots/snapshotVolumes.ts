@@ -13,6 +13,7 @@ import {
   describeForeignOrigin,
   isForeign,
   snapshotClassFor,
+  usableSnapshots,
   whyNeverRestored,
 } from '../../../status/volumes/snapshots';
 import {
@@ -174,6 +175,23 @@ function planSnapshotVolumes(
   };
 }
 
+/** Warns if no other set, or no other scheduled set, is there to restore from. */
+function onlySetNotes(
+  { context }: OperationCase,
+  [{ set, auto }]: readonly VolumeSnapshotFacts[],
+): string[] {
+  const usable = usableSnapshots(context);
+  const others = usable.filter(it => it.set !== set);
+  if (others.length === usable.length) return [];
+  if (others.length === 0)
+    return [
+      `${set} is the app's only set. Until another is ready, the deleted data has no snapshot to restore from.`,
+    ];
+  return auto && !others.some(it => it.auto)
+    ? [`${set} is the app's only scheduled set.`]
+    : [];
+}
+
 /** Deletes a set, or one VolumeSnapshot, that this plugin took. */
 function planDeleteSnapshot(
   subject: OperationCase,
@@ -221,6 +239,7 @@ function planDeleteSnapshot(
     ],
     why: `VolumeSnapshot ${listFirst(names)} is deleted.`,
     notes: [
+      ...onlySetNotes(subject, found),
       'A deleted snapshot cannot be restored. Under the deletionPolicy Retain, its VolumeSnapshotContent stays for an administrator to remove.',
     ],
     ...((hasForeign || isLastCopy) && {

@@ -18,6 +18,7 @@ import { useText } from '../../../hooks/useText';
 import { Checked } from '../../../model/appearance';
 import { visibleText } from '../../../model/text';
 import { timelineMarkdown, timelineModel } from './model';
+import { ScheduledRuns } from './ScheduledRuns';
 import { TimelineTable } from './TimelineTable';
 import { loadTimeline, useTimeline } from './useTimeline';
 
@@ -53,7 +54,10 @@ function SaveTimeline({ app, checked }: { app: AppRef; checked: Checked }) {
 function TimelineList({ app, view }: { app: AppRef; view?: AppView }) {
   const t = useText();
   const notLive = view?.notLive ?? [];
-  const { showOlder, ...answer } = useTimeline(app, view?.timeline);
+  // A scheduled run adds no entry, but changes the protection.
+  const { state, schedule } = view?.protection ?? {};
+  const mark = [view?.timeline, schedule && state, schedule?.nextAt].join();
+  const { showOlder, ...answer } = useTimeline(app, mark);
   return (
     <AsyncContent answer={answer} of="timeline">
       {found => (
@@ -65,6 +69,7 @@ function TimelineList({ app, view }: { app: AppRef; view?: AppView }) {
               })}
             </Typography>
           )}
+          {found.scheduledRuns && <ScheduledRuns runs={found.scheduledRuns} />}
           <Entries app={app} checked={view?.verdict.checked} timeline={found} />
           {found.nextCursor && (
             <TextButton disabled={answer.isLoading} onClick={showOlder}>

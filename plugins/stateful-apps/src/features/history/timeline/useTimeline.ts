@@ -21,7 +21,8 @@ export async function loadTimeline(
     items.push(...page.items);
     cursor = page.nextCursor;
   }
-  return { asOf: first.asOf, items, ...(cursor && { nextCursor: cursor }) };
+  const { asOf, scheduledRuns } = first;
+  return { asOf, items, scheduledRuns, ...(cursor && { nextCursor: cursor }) };
 }
 
 /** How many entries are shown at first, and added by "Show older entries". */
@@ -30,7 +31,7 @@ const STEP = 50;
 /** An app's timeline, reloaded whenever there is a newer entry. */
 export function useTimeline(
   app: AppRef,
-  newest = 0,
+  newest: string | number = 0,
 ): QueryResult<TimelineView> & { showOlder(): void } {
   const [count, setCount] = useState(STEP);
   const load = useCallback(

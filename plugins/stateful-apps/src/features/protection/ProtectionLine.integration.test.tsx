@@ -1,0 +1,41 @@
+import { renderInTestApp } from '@backstage/test-utils';
+import { screen } from '@testing-library/react';
+import { ProtectionLine } from './ProtectionLine';
+
+const app = { cluster: 'one', namespace: 'shop', name: 'db' };
+const inMinutes = (minutes: number) =>
+  new Date(Date.now() + minutes * 60_000).toISOString();
+const schedule = { text: '5m', intervalSeconds: 3600, nextAt: inMinutes(7.9) };
+
+it('shows how much could be lost, and what the last restore checked', async () => {
+  const protection = {
+    state: 'protected',
+    reason: 'Scheduled snapshots cover all data.',
+    schedule,
+    newestAt: inMinutes(-52),
+    lastRestore: { kind: 'copy', triedAt: inMinutes(-190) },
+  };
+  await renderInTestApp(<ProtectionLine app={app} protection={protection} />);
+  expect(screen.getAllByRole('definition').map(it => it.textContent)).toEqual([
+    '5m',
+    '1 h',
+    expect.stringMatching(/^in \d min$/),
+    '52 min ago',
+    expect.stringMatching(/^3 h ago\. A copy .* has not opened them\.$/),
+  ]);
+});
+
+it('offers no first schedule in the fleet while a scheduled set is awaited', async () => {
+  const protection = {
+    state: 'unknown',
+    reason: '',
+    schedule: { ...schedule, intervalSeconds: 5400 },
+  };
+  const { container } = await renderInTestApp(
+    <ProtectionLine isCell app={app} protection={protection} />,
+  );
+  expect(container).toHaveTextContent(
+    /Interval: 90 minNext: in \d minRestore never tried/,
+  );
+  expect(screen.getByRole('button')).not.toHaveTextContent('Set a schedule');
+});
