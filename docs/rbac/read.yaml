@@ -41,9 +41,10 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [list, watch]
-  # Optional. Lists the snapshots of each replica's volumes.
+  # Optional. Lists the snapshots of each replica's volumes, and the retained
+  # snapshots of deleted apps.
   - apiGroups: [snapshot.storage.k8s.io]
-    resources: [volumesnapshots, volumesnapshotclasses]
+    resources: [volumesnapshots, volumesnapshotclasses, volumesnapshotcontents]
     verbs: [list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -7,7 +7,10 @@ const KINDS = {
   secrets: 'Secret',
   pods: 'Pod',
   snapshots: 'VolumeSnapshot',
+  snapshotContents: 'VolumeSnapshotContent',
 } as const;
+
+const CLUSTER_SCOPED = ['volumes', 'snapshotContents'];
 
 const PLURALS: Record<AppRemains['unknown'][number], string> = {
   claims: 'PVCs',
@@ -15,6 +18,7 @@ const PLURALS: Record<AppRemains['unknown'][number], string> = {
   secrets: 'Secrets',
   pods: 'running pods',
   snapshots: 'VolumeSnapshots',
+  snapshotContents: 'retained VolumeSnapshotContents',
   backups: 'backups',
 };
 
@@ -22,9 +26,9 @@ const PLURALS: Record<AppRemains['unknown'][number], string> = {
 export function listRemains(namespace: string, remains: AppRemains): string[] {
   const { backups } = remains;
   const lines = (Object.keys(KINDS) as Array<keyof typeof KINDS>).flatMap(key =>
-    remains[key].map(
+    (remains[key] ?? []).map(
       name =>
-        `${KINDS[key]} ${key === 'volumes' ? '' : `${namespace}/`}${name}`,
+        `${KINDS[key]} ${CLUSTER_SCOPED.includes(key) ? '' : `${namespace}/`}${name}`,
     ),
   );
   if (backups.length === 0) return lines;

@@ -125,6 +125,11 @@ export const RESOURCE_DEFINITIONS: readonly ResourceDefinition[] = [
     ...CLUSTER_SCOPED,
     shortNames: ['vsclass'],
   }),
+  inGroup(SNAPSHOT, 'volumesnapshotcontents', 'VolumeSnapshotContent', {
+    ...CLUSTER_SCOPED,
+    shortNames: ['vsc'],
+    subresources: ['status'],
+  }),
   inGroup(SNAPSHOT, 'volumesnapshots', 'VolumeSnapshot', {
     shortNames: ['vs'],
     subresources: ['status'],

@@ -21,6 +21,7 @@ let database;
 let knex;
 let clock;
 let owners;
+let contents;
 beforeAll(async () => {
   database = await openFileDatabase();
   knex = await openDatabase(
@@ -29,12 +30,21 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   clock = new ManualClock();
+  contents = [];
   await knex('snapshot_owners').delete();
 });
 afterAll(() => database.close());
 
-/** A new backend sees the app with these owners. Returns a function that reads what it inherits. */
-async function see(inputs, present, store = { get: () => ({}) }) {
+/** A new backend sees the app with these owners. Returns a function that reads what it inherits, or another field. */
+async function see(inputs, present, get = _uid => true) {
+  const store = {
+    get: (_, uid) => get(uid),
+    find: (resource, name) =>
+      resource === 'volumesnapshotcontents'
+        ? contents.find(it => it.name === name)
+        : undefined,
+    contentsIn: () => contents,
+  };
   owners = present;
   const records = new SnapshotOwners({
     knex,
@@ -43,7 +53,8 @@ async function see(inputs, present, store = { get: () => ({}) }) {
     owners: { load: async () => {}, of: () => owners },
   });
   await new Promise(resolve => records.complete(inputs, store, resolve));
-  return () => records.complete(inputs, store, () => {}).snapshots.inherited;
+  return (field = 'inherited') =>
+    records.complete(inputs, store, () => {}).snapshots[field];
 }
 
 it.each([
@@ -67,6 +78,75 @@ it('keeps the first owner that it knew, and follows a change of the present one 
 it('forgets deleted snapshots', async () => {
   await see(first, ['shop']);
   await clock.advance(25 * 3_600_000);
-  await see(recreated, ['shop'], { get: (_, uid) => uid === UIDS[0] });
+  await see(recreated, ['shop'], uid => uid === UIDS[0]);
   expect(await knex('snapshot_owners').pluck('uid')).toEqual([UIDS[0]]);
+});
+
+describe('a retained snapshot', () => {
+  const { namespace } = first.ref;
+  const original = {
+    name: 'original',
+    uid: 'original',
+    creationTimestamp: '2020-01-01T00:00:00Z',
+    driver: 'csi.example.com',
+    handle: 'handle',
+    snapshot: { namespace, name: items[0].name, uid: UIDS[0] },
+    isRetained: true,
+    isReady: true,
+  };
+  const copy = {
+    ...original,
+    name: 'copy',
+    snapshot: { ...original.snapshot, uid: 'import' },
+    isPreProvisioned: true,
+  };
+  const imported = {
+    ...items[0],
+    uid: 'import',
+    appUid: 'second',
+    importedFrom: 'copy',
+    isBound: true,
+  };
+  const having = (...snapshots) => ({
+    ...recreated,
+    snapshots: { items: snapshots },
+  });
+
+  beforeEach(async () => {
+    contents = [original];
+    await see(first, ['shop']);
+    await clock.advance(25 * 3_600_000);
+  });
+
+  it.each([
+    ['by the same owner', ['shop'], {}, ['import']],
+    ['by another owner', ['lab'], {}, []],
+    ['with another handle', ['shop'], { handle: 'other' }, []],
+    ['with another driver', ['shop'], { driver: 'other' }, []],
+    [
+      'from a content of another snapshot',
+      ['shop'],
+      { snapshot: original.snapshot },
+      [],
+    ],
+  ])('is imported %s', async (_, present, change, expected) => {
+    contents = [{ ...copy, ...change }];
+    // The first pass forgets the deleted snapshots, and must not record the import.
+    await see(having(imported), present, () => false);
+    expect((await see(having(imported), present))()).toEqual(expected);
+    expect(await knex('snapshot_owners').pluck('uid')).toEqual([
+      expect.stringMatching(/^handle:[0-9a-f]{64}$/),
+    ]);
+  });
+
+  it.each([
+    [['shop'], [expect.objectContaining({ claim: 'www-web-0', set: 'first' })]],
+    [['lab'], undefined],
+    [['shop', 'lab'], undefined],
+  ])(
+    'is shown to a recreated app of %j only if they owned it',
+    async (present, expected) => {
+      expect((await see(having(), present))('retained')).toEqual(expected);
+    },
+  );
 });

@@ -6,6 +6,7 @@ import {
 import {
   AppInputs,
   parseAsideClaim,
+  SnapshotContentFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isForeignBackup } from '@stateful-apps/engine/backups';
 import { isOfEarlierApp } from '@stateful-apps/engine/status';
@@ -13,9 +14,17 @@ import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { appColumns } from '../lib/database/queries';
+import { retainedBefore } from '../status/predecessor';
 import { InheritanceLookup } from '../status/sources';
 import { ClusterStore } from '../watch/types';
 import { AppOwners, OwnedApp } from './owners';
+import {
+  HANDLE_PREFIX,
+  handleKey,
+  recordKey,
+  recordOfContent,
+  wereOwners,
+} from './snapshotRecords';
 
 const TABLE = 'snapshot_owners';
 
@@ -26,6 +35,7 @@ const REFRESH_MS = 60_000;
 const KEPT_MS = 24 * 3_600_000;
 
 interface Row extends AppRef {
+  /** An object's UID, or a `handleKey`. */
   uid: string;
   owners: string;
   recorded_at: string;
@@ -47,7 +57,8 @@ interface Tracked {
 /**
  * Records who owned an app when its snapshots appeared, so that the same owners
  * can use them after the app is recreated. Annotations would not do: anyone who
- * can write to the namespace could forge them.
+ * can write to the namespace could forge them. The handles of retained contents
+ * are recorded too, and permanently, because they outlive every object.
  */
 export class SnapshotOwners implements InheritanceLookup {
   readonly #apps = new Map<string, Tracked>();
@@ -74,15 +85,23 @@ export class SnapshotOwners implements InheritanceLookup {
       ...(snapshots?.items ?? []),
       ...claims.filter(it => parseAsideClaim(it.name)),
     ];
-    if (!snapshots || objects.length === 0) return inputs;
+    const earlier = retainedBefore(inputs, store);
+    if (!snapshots || objects.length + earlier.length === 0) return inputs;
     const app = { view: { ref, entityRefs }, statefulSet };
     const tracked = this.#apps.get(stringifyAppRef(ref)) ?? {};
     this.#apps.set(stringifyAppRef(ref), tracked);
     const owners = this.options.owners.of(app);
+    const keys = objects.map(it => recordKey(store, it));
+    const uids = new Set(keys);
+    const originals = store
+      .contentsIn(ref.namespace)
+      .filter(it => it.handle && !it.isPreProvisioned);
     const seen = JSON.stringify([
       statefulSet.uid,
       owners,
-      objects.map(it => it.uid),
+      keys,
+      originals.filter(it => uids.has(it.snapshot.uid ?? '')).length,
+      earlier.length,
     ]);
     if (tracked.seen !== seen) {
       tracked.seen = seen;
@@ -96,34 +115,55 @@ export class SnapshotOwners implements InheritanceLookup {
         );
       const isGone = (uid: string) =>
         isCurrent &&
+        !uid.startsWith(HANDLE_PREFIX) &&
         !store.get('volumesnapshots', uid) &&
         !store.get('persistentvolumeclaims', uid);
-      this.#sync(app, own, isGone)
+      const inherits = own.length < objects.length + earlier.length;
+      this.#sync(app, own, originals, isGone)
         .then(
           recorded => {
             this.#outage.succeeded();
-            tracked.owners = recorded;
+            // Handles accumulate, and only an app that inherits reads them.
+            tracked.owners = new Map(
+              [...recorded].filter(([key]) => inherits || uids.has(key)),
+            );
           },
           error => this.#outage.failed(error),
         )
         .then(() => {
-          if (own.length < objects.length) onChange();
+          if (inherits) onChange();
           const isSettled =
-            own.length === objects.length &&
-            own.every(uid => tracked.owners?.get(uid)?.length);
+            !inherits && own.every(uid => tracked.owners?.get(uid)?.length);
           if (!isSettled) this.#refreshLater(ref, onChange);
         });
     }
     const inherited = objects
       .map(it => it.uid)
       .filter(
-        uid =>
+        (_, at) =>
           !isForeignBackup(
-            { app: ref, setUid: '', owners: tracked.owners?.get(uid) ?? [] },
+            {
+              app: ref,
+              setUid: '',
+              owners: tracked.owners?.get(keys[at]) ?? [],
+            },
             { ref, owners },
           ),
       );
-    return { ...inputs, snapshots: { ...snapshots, inherited } };
+    // Every reader of the app sees these handles, so each must have been able to read its predecessor.
+    const retained = earlier.filter(
+      ({ content }) =>
+        tracked.owners &&
+        wereOwners(owners, recordOfContent(tracked.owners, content)),
+    );
+    return {
+      ...inputs,
+      snapshots: {
+        ...snapshots,
+        inherited,
+        ...(retained.length > 0 && { retained }),
+      },
+    };
   }
 
   forget(ref: AppRef): void {
@@ -131,7 +171,7 @@ export class SnapshotOwners implements InheritanceLookup {
     this.#apps.delete(stringifyAppRef(ref));
   }
 
-  /** The records of a cluster or of one namespace, by the UID of their object. */
+  /** The records of a cluster or of one namespace, by their `recordKey`. */
   async recordsIn(
     cluster: string,
     namespace?: string,
@@ -161,15 +201,16 @@ export class SnapshotOwners implements InheritanceLookup {
   async #sync(
     app: OwnedApp,
     own: string[],
+    originals: SnapshotContentFacts[],
     isGone: (uid: string) => boolean,
   ): Promise<Map<string, string[]>> {
     const { knex, clock } = this.options;
     const key = appColumns(app.view.ref);
     const rows = () => knex<Row>(TABLE).where(key);
     await this.options.owners.load([app]);
-    const owners = JSON.stringify(this.options.owners.of(app));
+    const present = JSON.stringify(this.options.owners.of(app));
     const known = new Map((await rows()).map(it => [it.uid, it]));
-    for (const uid of own) {
+    const record = async (uid: string, owners: string) => {
       const row = known.get(uid);
       if (!row)
         await knex<Row>(TABLE)
@@ -178,6 +219,15 @@ export class SnapshotOwners implements InheritanceLookup {
           .ignore();
       else if (row.owners === '[]' && owners !== '[]')
         await rows().where({ uid, owners: '[]' }).update({ owners });
+    };
+    for (const uid of own) await record(uid, present);
+    // The snapshot controller wrote the snapshot's UID into the content that it created for it.
+    const recorded = new Map(
+      (originals.length > 0 ? await rows() : []).map(it => [it.uid, it.owners]),
+    );
+    for (const content of originals) {
+      const owners = recorded.get(content.snapshot.uid ?? '');
+      if (owners) await record(handleKey(content), owners);
     }
     for (const { uid, recorded_at: at } of known.values()) {
       if (isGone(uid) && clock.now() - Date.parse(at) > KEPT_MS)

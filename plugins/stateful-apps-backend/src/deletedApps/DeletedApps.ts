@@ -23,12 +23,14 @@ import { isForeignBackup } from '@stateful-apps/engine/backups';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
+import { recordKey, wereOwners } from '../auth/snapshotRecords';
 import { BackupRepository } from '../backups/types';
 import { readKubeObject } from '../gateway/kubeObject';
 import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock } from '../lib/clock';
 import { FleetWatcher } from '../watch/types';
 import { KnownApp, KnownApps } from './KnownApps';
+import { retainedRemains } from './retainedRemains';
 import { watchedRemains } from './watchedRemains';
 
 /** The page does not wait longer for the names of Secrets. */
@@ -40,6 +42,7 @@ const LAST_ENTRIES = 50;
 /** How long an owner's list shows a deletion. It spans a weekend. */
 const RECENT_MS = 3 * 24 * 3_600_000;
 const MAX_RECENT = 5;
+const MAX_CONTENTS = 100;
 
 /** Describes deleted apps, with what remains of their data. */
 export class DeletedApps {
@@ -153,7 +156,7 @@ export class DeletedApps {
         ?.filter(it => it.object.kind === kind && it.change === change)
         .map(it => it.object.name);
     const watched = watchedRemains(
-      this.options.fleet.clusters().get(app.ref.cluster)?.watcher,
+      this.#watcherOf(app.ref),
       app,
       named('PersistentVolumeClaim', 'deleted') ?? [],
     );
@@ -163,16 +166,62 @@ export class DeletedApps {
         unknown.add(key);
         return [];
       });
-    const [secrets, snapshots, backups] = await Promise.all([
+    const [secrets, snapshots, snapshotContents, backups] = await Promise.all([
       named('Secret', 'kept') ??
         (credentials ? orUnknown('secrets', this.#secrets(app)) : []),
       orUnknown(
         'snapshots',
         this.#snapshots(app, watched.snapshots, credentials),
       ),
+      orUnknown('snapshotContents', this.#contents(app, credentials)),
       orUnknown('backups', this.#backups(app, credentials)),
     ]);
-    return { ...watched, secrets, snapshots, backups, unknown: [...unknown] };
+    return {
+      ...watched,
+      secrets,
+      snapshots,
+      ...(snapshotContents.length > 0 && { snapshotContents }),
+      backups,
+      unknown: [...unknown],
+    };
+  }
+
+  #watcherOf({ cluster }: AppRef) {
+    return this.options.fleet.clusters().get(cluster)?.watcher;
+  }
+
+  /** Without credentials, it judges for the app's last owners. */
+  async #reader(
+    { last }: KnownApp,
+    credentials: BackstageCredentials | undefined,
+  ): Promise<(app: AppResource) => boolean> {
+    return credentials
+      ? this.options.authorizer.matcher(
+          statefulAppsAppReadPermission,
+          credentials,
+        )
+      : ({ owners }) => wereOwners(last.owners, owners);
+  }
+
+  async #contents(
+    app: KnownApp,
+    credentials: BackstageCredentials | undefined,
+  ): Promise<string[]> {
+    const { cluster, namespace, name } = app.ref;
+    const watcher = this.#watcherOf(app.ref);
+    if (
+      !watcher?.store.contentsIn(namespace).length ||
+      !watcher.knowsSnapshots(namespace)
+    )
+      return [];
+    const found = retainedRemains(watcher.store, app.ref, {
+      known: [app],
+      records: await this.options.snapshotOwners.recordsIn(cluster, namespace),
+      mayRead: await this.#reader(app, credentials),
+    }).find(it => it.ref.name === name);
+    return (found?.contents ?? [])
+      .slice(0, MAX_CONTENTS)
+      .map(it => it.content.name);
   }
 
   async #secrets({ ref, uid, last }: KnownApp): Promise<string[]> {
@@ -198,25 +247,22 @@ export class DeletedApps {
 
   /** A snapshot from before the app belongs to its recorded owners. */
   async #snapshots(
-    { ref, last }: KnownApp,
+    app: KnownApp,
     all: VolumeSnapshotFacts[],
     credentials: BackstageCredentials | undefined,
   ): Promise<string[]> {
-    const { snapshotOwners, authorizer } = this.options;
+    const { ref, last } = app;
+    const { snapshotOwners } = this.options;
     const isOwn = ({ creationTimestamp = '' }: VolumeSnapshotFacts) =>
       Date.parse(creationTimestamp) >= Date.parse(last.createdAt ?? '');
     if (all.every(isOwn)) return all.map(it => it.name).sort();
     const records = await snapshotOwners.recordsIn(ref.cluster, ref.namespace);
-    const mayRead = credentials
-      ? await authorizer.matcher(statefulAppsAppReadPermission, credentials)
-      : ({ owners }: AppResource) =>
-          last.owners.every(it => owners.includes(it));
+    const mayRead = await this.#reader(app, credentials);
+    const store = this.#watcherOf(ref)?.store;
+    const ownersOf = (it: VolumeSnapshotFacts) =>
+      (store && records.get(recordKey(store, it))?.owners) ?? [];
     return all
-      .filter(
-        it =>
-          isOwn(it) ||
-          mayRead({ ref, owners: records.get(it.uid)?.owners ?? [] }),
-      )
+      .filter(it => isOwn(it) || mayRead({ ref, owners: ownersOf(it) }))
       .map(it => it.name)
       .sort();
   }

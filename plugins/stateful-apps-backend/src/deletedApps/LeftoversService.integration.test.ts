@@ -21,9 +21,11 @@ function list(
     watchSnapshots: () => {},
     store: {
       all: (resource: string) =>
-        ({ statefulsets: sets, volumesnapshots: world.snapshots ?? [] })[
-          resource
-        ] ?? claims,
+        ({
+          statefulsets: sets,
+          volumesnapshots: world.snapshots ?? [],
+          volumesnapshotcontents: [],
+        })[resource] ?? claims,
       snapshotsOf: () => [],
       claimsNamedAfter: () => claims,
       find: () => undefined,

@@ -7,6 +7,7 @@ import {
 import {
   ClaimFacts,
   cleanText,
+  RetainedSnapshot,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { commonOwnership } from '@stateful-apps/engine/create';
@@ -14,13 +15,15 @@ import { describeDeletedSet } from '@stateful-apps/engine/status';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { CallAuditor } from '../auth/CallAuditor';
 import { AppOwners } from '../auth/owners';
-import { SnapshotOwners } from '../auth/SnapshotOwners';
+import { OwnerRecord, SnapshotOwners } from '../auth/SnapshotOwners';
+import { recordKey } from '../auth/snapshotRecords';
 import { Clock } from '../lib/clock';
 import { CallOptions } from '../lib/http';
 import { findUnclaimed, UnclaimedGroup } from '../status/unclaimed';
 import { listClaimUsers } from '../watch/listClaimUsers';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DeletedApps } from './DeletedApps';
+import { retainedRemains } from './retainedRemains';
 
 /** Each namespace costs a list of all its pods. */
 const MAX_NAMESPACES = 20;
@@ -28,6 +31,7 @@ const CACHE_MS = 15_000;
 const MAX_MESSAGE_LENGTH = 300;
 
 type Filter = Partial<AppRef>;
+type Group = UnclaimedGroup & { retained?: RetainedSnapshot[] };
 type Matcher = Awaited<ReturnType<AppAuthorizer['matcher']>>;
 
 /** PVCs of one deleted app. */
@@ -38,7 +42,7 @@ export interface LeftoverClaims {
   owners?: () => Promise<string[]>;
 }
 
-/** Lists the PVCs and VolumeSnapshots of deleted StatefulSets to callers who could read those apps. */
+/** Lists the PVCs, VolumeSnapshots and retained contents of deleted StatefulSets to callers who could read those apps. */
 export class LeftoversService {
   readonly #audit: CallAuditor;
   readonly #mounted = new Map<
@@ -87,14 +91,18 @@ export class LeftoversService {
       if (!watcher || cluster !== (filter.cluster ?? cluster)) continue;
       watcher.watchSnapshots();
       const records = await snapshotOwners.recordsIn(cluster, filter.namespace);
-      for (const group of findUnclaimed(watcher.store, filter, records)) {
-        const { namespace, name } = group;
+      for (const group of this.#groups(watcher, filter, records, mayRead)) {
+        const { namespace, name, retained = [] } = group;
         const ref = { cluster, namespace, name };
-        const isOwn = ({ uid }: { uid: string }) =>
-          mayRead({ ref, owners: records.get(uid)?.owners ?? [] });
+        const isOwn = (it: { uid: string }) =>
+          mayRead({
+            ref,
+            owners: records.get(recordKey(watcher.store, it))?.owners ?? [],
+          });
         const snapshots = group.snapshots.filter(isOwn);
         const readable = await this.#readable(ref, group, mayRead, isOwn);
-        if (readable.length + snapshots.length === 0) continue;
+        const copies = snapshots.length + retained.length;
+        if (readable.length + copies === 0) continue;
         if (namespaces.add(`${cluster}/${namespace}`).size > MAX_NAMESPACES) {
           problems.add(
             `Only ${MAX_NAMESPACES} namespaces were checked. Filter by namespace to see the others.`,
@@ -103,15 +111,15 @@ export class LeftoversService {
         }
         try {
           requireLive(watcher, namespace);
-          const mounted = await this.#mountedIn(ref);
-          const claims = readable.filter(it => !mounted.has(it.name));
-          if (claims.length + snapshots.length === 0) continue;
+          const claims = await this.#unmounted(ref, readable);
+          if (claims.length + copies === 0) continue;
           view.items.push(
             describeDeletedSet(
               ref,
               claims,
               volume => watcher.store.find('persistentvolumes', volume),
               snapshots,
+              retained,
             ),
           );
         } catch (error) {
@@ -127,6 +135,50 @@ export class LeftoversService {
         `${filter.cluster}/${filter.namespace} was not checked: its persistentvolumeclaims are not current.`,
       );
     return { ...view, problems: [...problems], ...(deleted && { deleted }) };
+  }
+
+  /** The deleted apps of a cluster, each with the retained snapshots that the caller may see. */
+  #groups(
+    watcher: ClusterWatcher,
+    filter: Filter,
+    records: ReadonlyMap<string, OwnerRecord>,
+    mayRead: Matcher,
+  ): Group[] {
+    const { store, cluster } = watcher;
+    const groups: Group[] = findUnclaimed(store, filter, records);
+    const namespaces = new Set(
+      Array.from(
+        store.all('volumesnapshotcontents'),
+        it => it.snapshot.namespace,
+      ),
+    );
+    const known = this.options.deleted?.readable() ?? [];
+    const found = [...namespaces]
+      .filter(
+        it => it === (filter.namespace ?? it) && watcher.knowsSnapshots(it),
+      )
+      .flatMap(namespace =>
+        retainedRemains(
+          store,
+          { cluster, namespace },
+          { known, records, mayRead },
+        ),
+      );
+    for (const { ref, snapshots: retained } of found) {
+      const { namespace, name } = ref;
+      if (
+        name !== (filter.name ?? name) ||
+        store.find('statefulsets', name, namespace)
+      )
+        continue;
+      const group = groups.find(
+        it => it.namespace === namespace && it.name === name,
+      );
+      if (group) group.retained = retained;
+      else
+        groups.push({ namespace, name, claims: [], snapshots: [], retained });
+    }
+    return groups;
   }
 
   async #deleted(
@@ -197,6 +249,12 @@ export class LeftoversService {
     const ownership = commonOwnership(claims.map(metadata => ({ metadata })));
     const [oldest] = claims.map(it => it.creationTimestamp).sort();
     return this.options.owners.ofLeftovers(ref, ownership, oldest);
+  }
+
+  async #unmounted(ref: AppRef, claims: ClaimFacts[]): Promise<ClaimFacts[]> {
+    if (claims.length === 0) return [];
+    const mounted = await this.#mountedIn(ref);
+    return claims.filter(it => !mounted.has(it.name));
   }
 
   #mountedIn(ref: AppRef): Promise<Set<string>> {

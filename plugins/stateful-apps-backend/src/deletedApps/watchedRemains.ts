@@ -52,6 +52,8 @@ export function watchedRemains(
   if (!isLive('pods')) unknown.push('pods');
   if (names.length > 0 && !watcher?.knowsSnapshots(namespace))
     unknown.push('snapshots');
+  if (names.length > 0 && !watcher?.knowsContents(namespace))
+    unknown.push('snapshotContents');
   return {
     claims: claims.map(it => it.name),
     volumes: copies

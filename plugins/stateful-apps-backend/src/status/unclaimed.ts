@@ -4,6 +4,7 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { setNameOfClaim } from '@stateful-apps/engine/status';
+import { recordKey } from '../auth/snapshotRecords';
 import { ClusterStore } from '../watch/types';
 
 /** PVCs and VolumeSnapshots whose names point to a StatefulSet that does not exist. */
@@ -17,7 +18,7 @@ export interface UnclaimedGroup {
 /**
  * Groups them by StatefulSet. A pod that the watch leaves out may still mount the PVCs.
  *
- * @param records - The apps that objects were seen to belong to, by UID.
+ * @param records - The apps that objects were seen to belong to, by `recordKey`.
  */
 export function findUnclaimed(
   store: ClusterStore,
@@ -39,10 +40,10 @@ export function findUnclaimed(
     object: ClaimFacts | VolumeSnapshotFacts,
     infer: () => string | undefined,
   ) => {
-    const { uid, namespace = '', deletionTimestamp } = object;
+    const { namespace = '', deletionTimestamp } = object;
     if (!isWanted(object) || claimed.has(object) || deletionTimestamp)
       return undefined;
-    const name = records?.get(uid)?.name ?? infer();
+    const name = records?.get(recordKey(store, object))?.name ?? infer();
     if (
       !name ||
       name !== (filter.name ?? name) ||

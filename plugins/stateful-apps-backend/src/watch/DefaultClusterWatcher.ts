@@ -207,6 +207,10 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     return this.#snapshots.isKnown(namespace);
   }
 
+  knowsContents(namespace: string): boolean {
+    return this.#snapshots.knowsContents(namespace);
+  }
+
   answeredAt(): string {
     return toInstant(this.#healthCheck.answeredAt);
   }

@@ -59,3 +59,16 @@ it.each([
     await eventually(() => !snapshots().unreadable, 'the snapshots');
   },
 );
+
+it('knows the snapshots without permission for their contents, which it rarely requests', async () => {
+  rig.api.fault = ({ resource }) =>
+    resource === 'volumesnapshotcontents' && { status: 403 };
+  await rig.watchLive();
+  const contents = rig.watcher.counters('volumesnapshotcontents');
+  expect(contents.lists).toBe(0);
+  await eventually(() => snapshots() && contents.failures > 0, 'the refusal');
+  expect(snapshots().unreadable).toBeUndefined();
+  expect(rig.watcher.knowsContents('course')).toBe(false);
+  await rig.clock.advance(599_000);
+  expect(contents.lists).toBe(1);
+});

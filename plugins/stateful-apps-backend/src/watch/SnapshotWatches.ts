@@ -6,12 +6,17 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/status';
+import { withContent } from './imports';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { ResourceWatcher, ResourceWatcherOptions } from './ResourceWatcher';
 import { ClusterStore, ReflectorState } from './types';
 
 /** Newly installed CRDs or permissions show up within this time. */
 const UNAVAILABLE_MS = 10 * 60_000;
+
+function isLive(states: ReflectorStates | undefined): boolean {
+  return [...(states?.values() ?? [])].some(it => it.state === 'live');
+}
 
 interface Options {
   cluster: string;
@@ -24,12 +29,13 @@ interface Options {
 }
 
 /**
- * The watches on VolumeSnapshots and their classes. Many clusters lack them, so
- * they are kept out of the freshness that statuses depend on.
+ * The watches on VolumeSnapshots, their classes and their contents. Many clusters
+ * lack them, so they are kept out of the freshness that statuses depend on.
  */
 export class SnapshotWatches {
   readonly #states = new Map<ResourceName, ReflectorStates>();
   readonly #running = new Map<ResourceName, Promise<void>>();
+  #isStarted = false;
 
   constructor(private readonly options: Options) {}
 
@@ -48,21 +54,36 @@ export class SnapshotWatches {
     // While the watch reconnects, storage without a class must not look usable.
     const classes = this.#stateOf('volumesnapshotclasses')?.state;
     const hasClasses = classes === 'live' || classes === 'stale';
+    // Even an app without snapshots can have a predecessor that retained some.
+    this.#stateOf('volumesnapshotcontents');
     return {
-      items: store.snapshotsOf(set),
+      items: store.snapshotsOf(set).map(it => withContent(store, it)),
       ...copy,
       ...(hasClasses && { classes: [...store.all('volumesnapshotclasses')] }),
     };
   }
 
-  /** Starts the watch on VolumeSnapshots, which can outlive the last app. */
+  /** Starts the watches on VolumeSnapshots and their contents, which can outlive the last app. */
   start(): void {
+    this.#isStarted = true;
     this.#stateOf('volumesnapshots');
+    if (isLive(this.#states.get('volumesnapshots')))
+      this.#stateOf('volumesnapshotcontents');
   }
 
   isKnown(namespace: string): boolean {
     const state = this.#stateOf('volumesnapshots', namespace);
     return Boolean(state?.isAbsent || state?.state === 'live');
+  }
+
+  /** A content counts as retained once its VolumeSnapshot is gone, so both must be known. */
+  knowsContents(namespace: string): boolean {
+    this.start();
+    const snapshots = this.#stateOf('volumesnapshots', namespace);
+    if (snapshots?.isAbsent) return true;
+    if (snapshots?.state !== 'live') return false;
+    const contents = this.#stateOf('volumesnapshotcontents');
+    return Boolean(contents?.isAbsent || contents?.state === 'live');
   }
 
   /** Resolves once the watches have ended. */
@@ -96,7 +117,9 @@ export class SnapshotWatches {
         unavailableMs: UNAVAILABLE_MS,
         onStates: states => {
           this.#states.set(resource, states);
-          onChange();
+          // No assessment reads the state of the contents' watch.
+          if (resource !== 'volumesnapshotcontents') onChange();
+          if (this.#isStarted && isLive(states)) this.start();
         },
       });
       this.#running.set(resource, watcher.run(signal));

@@ -14,6 +14,7 @@ import {
   PersistentVolumeFacts,
   PodFacts,
   ServiceFacts,
+  SnapshotContentFacts,
   SnapshotInputs,
   StatefulSetFacts,
   VolumeAttachmentFacts,
@@ -46,8 +47,9 @@ export type Project = <R extends ResourceName>(
  * One cluster's objects. The returned facts are shared: do not modify them.
  *
  * It has only the pods of StatefulSets and those with a replica's name, the
- * EndpointSlices of headless Services, and events about StatefulSets, pods and
- * PVCs, at most 200 per object.
+ * EndpointSlices of headless Services, retained and pre-provisioned
+ * VolumeSnapshotContents, and events about StatefulSets, pods and PVCs, at most
+ * 200 per object.
  */
 export interface ClusterStore {
   get<R extends ResourceName>(
@@ -86,6 +88,8 @@ export interface ClusterStore {
     namespace: string,
     name: string,
   ): { volumes: PersistentVolumeFacts[]; snapshots: VolumeSnapshotFacts[] };
+  /** The VolumeSnapshotContents whose VolumeSnapshot is, or was, in the namespace. */
+  contentsIn(namespace: string): SnapshotContentFacts[];
   attachmentsOf(persistentVolumeName: string): VolumeAttachmentFacts[];
   budgetsIn(namespace: string, labels?: Labels): DisruptionBudgetFacts[];
   /** Here and for Services and PDBs, labels narrow the search, but the result can have objects that do not match. */
@@ -174,10 +178,12 @@ export interface ClusterWatcher {
   findPod(namespace: string, name: string): Promise<PodFacts | undefined>;
   /** An app's VolumeSnapshots, once they have been read. */
   snapshots(set: StatefulSetFacts): SnapshotInputs | undefined;
-  /** Fills the store with VolumeSnapshots even if no app has a PVC. */
+  /** Fills the store with VolumeSnapshots and their contents even if no app has a PVC. */
   watchSnapshots(): void;
   /** Whether the store has all VolumeSnapshots of the namespace. Starts their watch. */
   knowsSnapshots(namespace: string): boolean;
+  /** Whether the store also has their retained contents. Starts that watch. */
+  knowsContents(namespace: string): boolean;
   /** When the API server was last known to respond, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;

@@ -9,6 +9,7 @@ import { projectPersistentVolume } from './project/persistentVolume';
 import { projectPod } from './project/pod';
 import { projectEndpointSlice, projectService } from './project/services';
 import {
+  projectSnapshotContent,
   projectVolumeSnapshot,
   projectVolumeSnapshotClass,
 } from './project/snapshots';
@@ -45,6 +46,7 @@ const PROJECTORS: Projectors = {
   endpointslices: projectEndpointSlice,
   volumesnapshots: projectVolumeSnapshot,
   volumesnapshotclasses: projectVolumeSnapshotClass,
+  volumesnapshotcontents: projectSnapshotContent,
 };
 
 /**

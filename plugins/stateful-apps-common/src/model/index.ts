@@ -42,6 +42,7 @@ export * from './serverViews';
 export * from './services';
 export * from './setup';
 export * from './setView';
+export * from './retainedSnapshots';
 export * from './scheduling';
 export * from './snapshotCopy';
 export * from './snapshots';

@@ -1,4 +1,5 @@
 import { AppRef } from './ref';
+import { RetainedSetsView } from './retainedSnapshots';
 import { ClaimView } from './volumeView';
 
 /** The PVCs and VolumeSnapshots that outlived a StatefulSet. @public */
@@ -16,9 +17,11 @@ export interface DeletedSetView {
     /** @remarks `type: number` */
     bytes?: number;
   }>;
+  /** The sets that only retained VolumeSnapshotContents still hold. */
+  retained?: RetainedSetsView;
   /** What deleting the PVCs destroys. Show it before the command. */
   warning: string;
-  /** Deletes the PVCs or, if there are none, the listed snapshots. */
+  /** Deletes the PVCs or, if there are none, the listed snapshots or else the listed contents. */
   command: string;
 }
 
@@ -43,11 +46,19 @@ export interface AppRemains {
   pods: string[];
   /** The VolumeSnapshots of its PVCs. */
   snapshots: string[];
+  /** The newest 100 VolumeSnapshotContents that are retained without their VolumeSnapshot. Omitted if empty. */
+  snapshotContents?: string[];
   /** The backups of every app of its name, newest first. */
   backups: Array<{ id: string; createdAt: string }>;
   /** The lists that may be incomplete, because their source could not be read. */
   unknown: Array<
-    'claims' | 'volumes' | 'secrets' | 'pods' | 'snapshots' | 'backups'
+    | 'claims'
+    | 'volumes'
+    | 'secrets'
+    | 'pods'
+    | 'snapshots'
+    | 'snapshotContents'
+    | 'backups'
   >;
 }
 

@@ -10,6 +10,7 @@ import {
   VolumeAttachmentFacts,
 } from './facts';
 import { NodeFacts } from './nodeFacts';
+import { SnapshotContentFacts } from './retainedSnapshots';
 import { EndpointSliceFacts, ServiceFacts } from './services';
 import { VolumeSnapshotClassFacts, VolumeSnapshotFacts } from './snapshots';
 
@@ -32,7 +33,8 @@ export type ResourceName =
   | 'services'
   | 'endpointslices'
   | 'volumesnapshots'
-  | 'volumesnapshotclasses';
+  | 'volumesnapshotclasses'
+  | 'volumesnapshotcontents';
 
 /** Where a resource is served and what its objects are called. */
 export interface ResourceDefinition {
@@ -146,6 +148,13 @@ export const RESOURCES: Readonly<Record<ResourceName, ResourceDefinition>> = {
     version: 'v1',
     namespaced: false,
   },
+  volumesnapshotcontents: {
+    name: 'volumesnapshotcontents',
+    kind: 'VolumeSnapshotContent',
+    group: SNAPSHOT_GROUP,
+    version: 'v1',
+    namespaced: false,
+  },
 };
 
 /** The names of the {@link RESOURCES} that every cluster serves, in a stable order. */
@@ -199,4 +208,5 @@ export interface FactsByResource {
   endpointslices: EndpointSliceFacts;
   volumesnapshots: VolumeSnapshotFacts;
   volumesnapshotclasses: VolumeSnapshotClassFacts;
+  volumesnapshotcontents: SnapshotContentFacts;
 }

@@ -78,7 +78,10 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     file: 'read.yaml',
     kind: 'ClusterRole',
     role: 'stateful-apps-read',
-    rules: [['list watch', 'volumesnapshotclasses.snapshot.storage.k8s.io']],
+    rules: [
+      ['list watch', 'volumesnapshotclasses.snapshot.storage.k8s.io'],
+      ['list watch', 'volumesnapshotcontents.snapshot.storage.k8s.io'],
+    ],
   },
   'read-leases': {
     file: 'read.yaml',

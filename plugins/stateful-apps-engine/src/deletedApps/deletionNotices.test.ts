@@ -25,6 +25,18 @@ it('names the apps with remains first, and counts them', () => {
   );
 });
 
+it('says that nothing was found only if the retained contents were checked', () => {
+  const told = (more?: Partial<DeletedAppView>) =>
+    deletionNotice([app('db', more)]).description;
+  expect(told()).toContain('No remaining');
+  expect(told({ snapshotContents: ['a'] })).toMatch(
+    /last copy.*import.*: a\.$/,
+  );
+  expect(told({ unknown: ['snapshotContents'] })).toMatch(
+    /db\. These could not be checked.*VolumeSnapshotContents\.$/,
+  );
+});
+
 it.each([
   ['2026-11-16T10:00:00Z', {}, true],
   ['2026-11-15T09:59:00Z', {}, false],

@@ -41,11 +41,13 @@ export function nextDigestAt(sentAt: readonly number[]): number {
 }
 
 function copiesOf(app: DeletedAppView): string[] {
-  const { claims, volumes, snapshots, backups } = app;
+  const { claims, volumes, snapshots, snapshotContents = [], backups } = app;
   return [
     claims.length > 0 && `PVCs: ${listFirst(claims)}.`,
     volumes.length > 0 && `Retained PersistentVolumes: ${listFirst(volumes)}.`,
     snapshots.length > 0 && `VolumeSnapshots: ${listFirst(snapshots)}.`,
+    snapshotContents.length > 0 &&
+      `Retained VolumeSnapshotContents, which you can import from the app's page: ${listFirst(snapshotContents)}.`,
     backups.length > 0 &&
       `Backups: ${backups.length}, the newest from ${wholeSeconds(backups[0].createdAt)}.`,
   ].filter(it => it !== false);
@@ -84,6 +86,7 @@ export function deletionNotice(
         ),
       empty.length > 0 &&
         !unknown.includes('backups') &&
+        !unknown.includes('snapshotContents') &&
         `No remaining PVC or backup of ${listFirst(empty.map(nameOf))} was found.`,
       describeUnknown(unknown),
     ]

@@ -23,6 +23,7 @@ export * from './views/identityViews';
 export * from './volumes/claimRecord';
 export * from './volumes/dataLocation';
 export * from './volumes/deletedSets';
+export * from './volumes/retainedSnapshots';
 export * from './volumes/snapshots';
 export * from './volumes/usage';
 export * from './waits/findWait';

@@ -135,6 +135,8 @@ export const messages = {
     claims_other: '{{count}} PVCs remain.',
     volumes_one: '{{count}} retained PersistentVolume remains.',
     volumes_other: '{{count}} retained PersistentVolumes remain.',
+    contents_one: '{{count}} retained VolumeSnapshotContent remains.',
+    contents_other: '{{count}} retained VolumeSnapshotContents remain.',
     pods_one: '{{count}} pod still runs.',
     pods_other: '{{count}} pods still run.',
     remains: 'What remains',

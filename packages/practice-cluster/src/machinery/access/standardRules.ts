@@ -129,7 +129,11 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
       {
         verbs: READ,
         apiGroups: ['snapshot.storage.k8s.io'],
-        resources: ['volumesnapshots', 'volumesnapshotclasses'],
+        resources: [
+          'volumesnapshots',
+          'volumesnapshotclasses',
+          'volumesnapshotcontents',
+        ],
       },
       ...inNamespaces(
         ['kube-node-lease'],

@@ -114,6 +114,26 @@ export const STORAGE_TABLES: ReadonlyArray<[string, TableDefinition]> = [
     },
   ],
   [
+    'volumesnapshotcontents',
+    {
+      columns: columns([
+        'ReadyToUse',
+        'DeletionPolicy',
+        'VolumeSnapshot',
+        'VolumeSnapshotNamespace',
+        'Age',
+      ]),
+      cells: (it, now) => [
+        it.metadata.name,
+        it.status?.readyToUse ?? false,
+        it.spec?.deletionPolicy ?? '',
+        it.spec?.volumeSnapshotRef?.name ?? '',
+        it.spec?.volumeSnapshotRef?.namespace ?? '',
+        ageOf(it, now),
+      ],
+    },
+  ],
+  [
     'volumesnapshots',
     {
       columns: columns(['ReadyToUse', 'SourcePVC', 'RestoreSize', 'Age']),

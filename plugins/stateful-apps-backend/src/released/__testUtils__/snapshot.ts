@@ -45,7 +45,7 @@ export async function seeSnapshots(knex: Knex, app, owners: string[]) {
     ...app,
     snapshots: { ...app.snapshots, items: [...items, earlier] },
   };
-  const store = { get: () => ({}) };
+  const store = { get: () => ({}), contentsIn: () => [] };
   await new Promise(resolve => records.complete(inputs, store, resolve));
   return records.complete(inputs, store, () => {}).snapshots.inherited;
 }

@@ -149,6 +149,10 @@ export class DefaultClusterStore implements ClusterStore {
     };
   }
 
+  contentsIn(namespace: string) {
+    return this.indexes.contentsByNamespace.get(namespace);
+  }
+
   attachmentsOf(persistentVolumeName: string) {
     return this.indexes.attachmentsByVolume.get(persistentVolumeName);
   }

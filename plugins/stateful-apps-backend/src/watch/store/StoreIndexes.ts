@@ -12,6 +12,7 @@ import {
   PodFacts,
   PodVolumeFacts,
   ServiceFacts,
+  SnapshotContentFacts,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
@@ -78,6 +79,9 @@ export class StoreIndexes {
     ({ namespace, claim }) =>
       claim && !parseAsideClaim(claim) ? [stemKey(namespace, claim)] : [],
   );
+  readonly contentsByNamespace = new Index<SnapshotContentFacts>(content => [
+    content.snapshot.namespace,
+  ]);
   readonly volumesByHost = new Index<PersistentVolumeFacts>(
     volume => volume.pinnedToNodes ?? [],
   );
@@ -140,6 +144,8 @@ export class StoreIndexes {
         ];
       case 'volumesnapshots':
         return [this.snapshotsByClaimStem];
+      case 'volumesnapshotcontents':
+        return [this.contentsByNamespace];
       case 'volumeattachments':
         return [this.attachmentsByVolume];
       case 'controllerrevisions':

@@ -50,6 +50,12 @@ const FINDERS: Finders = {
   volumesnapshots: (store, { namespace, claim }) =>
     claim ? byClaim(store, namespace, claim) : [],
   volumesnapshotclasses: store => uidsOf([...store.all('statefulsets')]),
+  volumesnapshotcontents: (store, { snapshot: { namespace, name, uid } }) => {
+    const snapshot = store.find('volumesnapshots', name, namespace);
+    return snapshot?.claim && snapshot.uid === uid
+      ? byClaim(store, namespace, snapshot.claim)
+      : uidsOf(store.indexes.setsByNamespace.get(namespace));
+  },
   nodes: byNode,
 
   events: (store, { involved, namespace }) => {

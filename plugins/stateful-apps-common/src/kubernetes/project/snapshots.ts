@@ -1,8 +1,10 @@
 import { ANNOTATION_COPY_LOCATION } from '../../annotations';
+import { wholeSeconds } from '../../lib/format';
 import { asName, asRecord, asText, asTimestamp } from '../../lib/json';
 import {
   ClaimFacts,
   SNAPSHOT_KEYS,
+  SnapshotContentFacts,
   VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
 } from '../../model';
@@ -51,6 +53,33 @@ function projectAuto(
     : {};
 }
 
+/**
+ * An import can carry every annotation of its original, or forged ones. They say
+ * which data it holds, but never that the app or its schedule took it.
+ */
+function asImport(
+  { appUid: _uid, auto: _auto, ...facts }: VolumeSnapshotFacts,
+  importedFrom: string,
+  annotations: Record<string, unknown> = {},
+): VolumeSnapshotFacts {
+  const { name, set = facts.scheduledSet, takenAt = '' } = facts;
+  const named =
+    set && name.endsWith(`-${set}`)
+      ? name.slice(0, -set.length - 1)
+      : undefined;
+  // A driver that cannot list its snapshots reports the time of the import, and no size.
+  const statedAt = asTimestamp(annotations[SNAPSHOT_KEYS.takenAt]) ?? '';
+  return {
+    ...facts,
+    importedFrom,
+    claim: asName(annotations[SNAPSHOT_KEYS.sourceClaim], 253) ?? named,
+    ...(Date.parse(statedAt) < Date.parse(takenAt) && { takenAt: statedAt }),
+    restoreBytes:
+      facts.restoreBytes ||
+      projectBytes({ storage: annotations[SNAPSHOT_KEYS.restoreSize] }),
+  };
+}
+
 /** Projects a VolumeSnapshot. */
 export function projectVolumeSnapshot(
   raw: unknown,
@@ -66,9 +95,10 @@ export function projectVolumeSnapshot(
       63,
     ),
   );
-  return {
+  const source = asRecord(spec?.source);
+  const facts: VolumeSnapshotFacts = {
     ...meta.facts,
-    claim: asName(asRecord(spec?.source)?.persistentVolumeClaimName, 253),
+    claim: asName(source?.persistentVolumeClaimName, 253),
     className: asName(spec?.volumeSnapshotClassName, 253),
     isReady: status?.readyToUse === true,
     takenAt: asTimestamp(status?.creationTime) ?? meta.facts.creationTimestamp,
@@ -89,6 +119,49 @@ export function projectVolumeSnapshot(
     ...(schedule && when && { scheduledSet: `${schedule}-${when}` }),
     ...(Boolean(status?.boundVolumeSnapshotContentName) && { isBound: true }),
     ...(asTimestamp(status?.creationTime) && { isCut: true }),
+  };
+  const content = asName(source?.volumeSnapshotContentName, 253);
+  return content ? asImport(facts, content, annotations) : facts;
+}
+
+/** A content has its time in nanoseconds. Its snapshot has whole seconds. */
+function projectNanoseconds(value: unknown): string | undefined {
+  const date = new Date(
+    typeof value === 'number' && value > 0 ? value / 1e6 : NaN,
+  );
+  return Number.isNaN(date.getTime())
+    ? undefined
+    : wholeSeconds(date.toISOString());
+}
+
+/** Projects a VolumeSnapshotContent. */
+export function projectSnapshotContent(
+  raw: unknown,
+): SnapshotContentFacts | undefined {
+  const meta = projectMeta(raw, false);
+  if (!meta) return undefined;
+  const spec = asRecord(meta.object.spec) ?? {};
+  const status = asRecord(meta.object.status) ?? {};
+  const ref = asRecord(spec.volumeSnapshotRef) ?? {};
+  const given = asRecord(spec.source)?.snapshotHandle;
+  const size = status.restoreSize;
+  return {
+    ...meta.facts,
+    driver: asName(spec.driver, 253) ?? '',
+    handle: asName(given ?? status.snapshotHandle, 1024),
+    className: asName(spec.volumeSnapshotClassName, 253),
+    volumeMode: asName(spec.sourceVolumeMode, 63),
+    snapshot: {
+      namespace: asName(ref.namespace, 63) ?? '',
+      name: asName(ref.name, 253) ?? '',
+      uid: asName(ref.uid, 128),
+    },
+    isRetained: spec.deletionPolicy === 'Retain',
+    isPreProvisioned: given !== undefined,
+    isReady: status.readyToUse === true,
+    takenAt:
+      projectNanoseconds(status.creationTime) ?? meta.facts.creationTimestamp,
+    restoreBytes: typeof size === 'number' && size > 0 ? size : undefined,
   };
 }
 

@@ -68,10 +68,10 @@ export function declaredTool({ set }: AssessContext): string | undefined {
 /** Whether a snapshot is of the present PVC, and not of an earlier one of its name. */
 function isOfPresentClaim(
   context: AssessContext,
-  { claim: name = '', auto, takenAt = '' }: VolumeSnapshotFacts,
+  { claim: name = '', auto, takenAt = '', importedFrom }: VolumeSnapshotFacts,
 ): boolean {
   const claim = context.claims.get(name);
-  if (!claim) return false;
+  if (!claim || importedFrom) return false;
   return auto
     ? auto.claimUid === claim.uid
     : !(Date.parse(takenAt) < Date.parse(claim.creationTimestamp ?? ''));

@@ -5,14 +5,17 @@ import {
   originalLabels,
   parseAsideClaim,
   PersistentVolumeFacts,
+  RetainedSnapshot,
   shellCommand,
   VolumeSnapshotFacts,
 } from '../../common';
+import { retainedSetsView } from './importCommands';
 import { LISTED, newestFirst } from './snapshots';
 
 /** `<template>-<StatefulSet>-<ordinal>`. */
 const CLAIM_NAME = /^[^-]+-(.+)-(?:0|[1-9]\d{0,9})$/;
 const BY_ORDINAL = new Intl.Collator('en', { numeric: true });
+const RETAINED_LISTED = 50;
 
 /**
  * The name of the StatefulSet that a PVC seems to come from. Both names can
@@ -47,7 +50,10 @@ export function describeDeletedSet(
   claims: readonly ClaimFacts[],
   volumeOf: (name: string) => PersistentVolumeFacts | undefined,
   snapshots: readonly VolumeSnapshotFacts[] = [],
+  retained: readonly RetainedSnapshot[] = [],
 ): DeletedSetView {
+  const sets = retainedSetsView(retained, RETAINED_LISTED);
+  const contents = sets.retained?.items.flatMap(it => it.contents) ?? [];
   const listed = newestFirst(snapshots).slice(0, LISTED);
   const sorted = [...claims].sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
   return {
@@ -78,6 +84,11 @@ export function describeDeletedSet(
     ...(claims.length === 0 && {
       warning: `These VolumeSnapshots may be the last copy of the data of ${ref.name}. Deleting them destroys it, unless their deletionPolicy is Retain.`,
       command: shellCommand`kubectl -n ${ref.namespace} delete volumesnapshot ${listed.map(it => it.name)}`,
+    }),
+    ...sets,
+    ...(claims.length + listed.length === 0 && {
+      warning: `These VolumeSnapshotContents may be the only record of the last copy of the data of ${ref.name}. Deleting them frees no storage, and their import commands are then no longer shown.`,
+      command: shellCommand`kubectl delete volumesnapshotcontent ${contents.map(it => it.name)}`,
     }),
   };
 }

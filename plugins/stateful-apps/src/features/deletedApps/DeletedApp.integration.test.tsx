@@ -1,5 +1,5 @@
 import { DeletedAppView } from '@stateful-apps/backstage-plugin-common';
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { consulEntity } from '../../__testUtils__/entity';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
@@ -25,12 +25,12 @@ const TITLE = 'course/consul on east was deleted';
 describe('a deleted app', () => {
   const server = mockServer();
 
-  function show(element: JSX.Element) {
+  function show(element: JSX.Element, items: object[] = []) {
     const backend = new FakeBackend([]);
     backend.list = { ...backend.list, deleted: [deleted] };
     server.use(
       http.get('*/leftover-claims', () =>
-        HttpResponse.json({ items: [], problems: [], deleted }),
+        HttpResponse.json({ items, problems: [], deleted }),
       ),
       http.get('*/apps/east/course/consul', () =>
         HttpResponse.json(
@@ -67,6 +67,19 @@ describe('a deleted app', () => {
       'href',
       expect.stringContaining('east/course/consul'),
     );
+  });
+
+  it('shows the commands that import a retained set', async () => {
+    const set = {
+      name: 'night',
+      contents: [{ name: 'content', claim: 'data-consul-0' }],
+      command: 'kubectl apply',
+    };
+    show(<AppBoard app={deleted.ref} />, [
+      { ref: deleted.ref, claims: [], warning: '', retained: { items: [set] } },
+    ]);
+    fireEvent.click(await screen.findByText('Show import'));
+    expect(screen.getByText(set.command)).toBeInTheDocument();
   });
 
   it.each([

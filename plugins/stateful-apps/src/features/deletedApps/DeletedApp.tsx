@@ -57,8 +57,11 @@ export function DeletedAppAlert(props: {
 }) {
   const { ref, deletedAt, claims, volumes, pods, backups, unknown } = props.app;
   const t = useText();
-  const hasRemains = claims.length + backups.length > 0;
-  const isSure = !unknown.includes('claims') && !unknown.includes('backups');
+  const { snapshotContents: contents = [] } = props.app;
+  const hasRemains = claims.length + contents.length + backups.length > 0;
+  const isSure = !unknown.some(it =>
+    ['claims', 'snapshotContents', 'backups'].includes(it),
+  );
   return (
     <Alert severity="warning">
       <AlertTitle>
@@ -69,6 +72,8 @@ export function DeletedAppAlert(props: {
         claims.length > 0 && t('deletedApp.claims', { count: claims.length }),
         volumes.length > 0 &&
           t('deletedApp.volumes', { count: volumes.length }),
+        contents.length > 0 &&
+          t('deletedApp.contents', { count: contents.length }),
         pods.length > 0 && t('deletedApp.pods', { count: pods.length }),
         backups.length > 0 &&
           t('deletedApp.backups', { count: backups.length }),

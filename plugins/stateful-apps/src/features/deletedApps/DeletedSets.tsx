@@ -22,6 +22,7 @@ import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ClaimTable } from '../volumes/ClaimTable';
+import { RetainedSets } from './RetainedSets';
 
 /** The pods of a deleted StatefulSet hold their PVCs for a while, so the first answer can be empty. */
 const REFRESH_MS = 30_000;
@@ -34,7 +35,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsDeletedSets' },
 );
 
-/** The PVCs and VolumeSnapshots of deleted StatefulSets. Renders nothing if there are none. */
+/** The PVCs, VolumeSnapshots and retained sets of deleted StatefulSets. Renders nothing if there are none. */
 export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
   const { cluster, namespace, name } = filter;
   const t = useText();
@@ -68,6 +69,9 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
   const classes = useStyles();
   const t = useText();
   const app = visibleText(formatAppName(item.ref));
+  const copiesCommand = item.snapshots
+    ? 'volumes.deleted.snapshotsCommand'
+    : 'volumes.deleted.contentsCommand';
   return (
     <>
       <Typography component="h3" variant="subtitle2" className={classes.name}>
@@ -77,31 +81,30 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
         <ClaimTable label={app} claims={item.claims} />
       )}
       {item.snapshots && (
-        <>
-          <SmallTable
-            label={t('volumes.deleted.snapshots', { app })}
-            columns={[
-              t('volumes.snapshots.name'),
-              t('volumes.volume'),
-              t('volumes.age'),
-              t('volumes.size'),
-            ]}
-            rows={item.snapshots.map(
-              ({ name, claim, takenAt = '', bytes }) => ({
-                key: name,
-                cells: [
-                  visibleText(name),
-                  visibleText(claim),
-                  <Age instant={takenAt} />,
-                  bytes ? formatBytes(bytes) : '–',
-                ],
-              }),
-            )}
-          />
-          <Typography variant="body2" className={classes.warning}>
-            {t('volumes.deleted.restore')}
-          </Typography>
-        </>
+        <SmallTable
+          label={t('volumes.deleted.snapshots', { app })}
+          columns={[
+            t('volumes.snapshots.name'),
+            t('volumes.volume'),
+            t('volumes.age'),
+            t('volumes.size'),
+          ]}
+          rows={item.snapshots.map(({ name, claim, takenAt = '', bytes }) => ({
+            key: name,
+            cells: [
+              visibleText(name),
+              visibleText(claim),
+              <Age instant={takenAt} />,
+              bytes ? formatBytes(bytes) : '–',
+            ],
+          }))}
+        />
+      )}
+      <RetainedSets cluster={item.ref.cluster} sets={item.retained} />
+      {(item.snapshots ?? item.retained) && (
+        <Typography variant="body2" className={classes.warning}>
+          {t('volumes.deleted.restore')}
+        </Typography>
       )}
       <Collapsible
         show={t('volumes.deleted.show')}
@@ -115,7 +118,7 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
             title={t(
               item.claims.length > 0
                 ? 'volumes.deleted.command'
-                : 'volumes.deleted.snapshotsCommand',
+                : copiesCommand,
             )}
             text={item.command}
             copyLabel={t('diagnosis.copyCommand')}

@@ -114,10 +114,23 @@ VolumeSnapshot
 VolumeSnapshotClass
   apiVersion string, deletionPolicy string, driver string, kind string,
   metadata ObjectMeta~, parameters {string}
+VolumeSnapshotContent
+  apiVersion string, kind string, metadata ObjectMeta~,
+  spec VolumeSnapshotContentSpec~, status VolumeSnapshotContentStatus
+VolumeSnapshotContentSource
+  snapshotHandle string, volumeHandle string
+VolumeSnapshotContentSpec
+  deletionPolicy string, driver string, source VolumeSnapshotContentSource~,
+  sourceVolumeMode string, volumeSnapshotClassName string,
+  volumeSnapshotRef ObjectReference~
+VolumeSnapshotContentStatus
+  creationTime int64, error VolumeError, readyToUse bool, restoreSize int64,
+  snapshotHandle string
 VolumeSnapshotSource
   persistentVolumeClaimName string, volumeSnapshotContentName string
 VolumeSnapshotSpec
   source VolumeSnapshotSource~, volumeSnapshotClassName string
 VolumeSnapshotStatus
-  creationTime time, error VolumeError, readyToUse bool, restoreSize string
+  boundVolumeSnapshotContentName string, creationTime time, error VolumeError,
+  readyToUse bool, restoreSize string
 `;

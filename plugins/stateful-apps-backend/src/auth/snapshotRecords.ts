@@ -1,0 +1,44 @@
+import {
+  SnapshotContentFacts,
+  VolumeSnapshotFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { handleOf } from '@stateful-apps/engine/status';
+import { createHash } from 'node:crypto';
+import { contentOf } from '../watch/imports';
+import { ClusterStore } from '../watch/types';
+
+/** Tells the records of snapshot handles from those of UIDs. */
+export const HANDLE_PREFIX = 'handle:';
+
+/** The key of a handle's record. It holds only in the namespace of the original snapshot. */
+export function handleKey(content: SnapshotContentFacts): string {
+  const text = `${content.snapshot.namespace} ${handleOf(content)}`;
+  return HANDLE_PREFIX + createHash('sha256').update(text).digest('hex');
+}
+
+/** The key of an object's record. The UID of an import is never recorded, so only its handle can give it owners. */
+export function recordKey(
+  store: ClusterStore,
+  object: { uid: string } | VolumeSnapshotFacts,
+): string {
+  const content = 'importedFrom' in object && contentOf(store, object);
+  return content ? handleKey(content) : object.uid;
+}
+
+/** The record of a retained content. Until its handle is recorded, that of its deleted VolumeSnapshot applies. */
+export function recordOfContent<T>(
+  records: ReadonlyMap<string, T>,
+  content: SnapshotContentFacts,
+): T | undefined {
+  return (
+    records.get(handleKey(content)) ?? records.get(content.snapshot.uid ?? '')
+  );
+}
+
+/** Whether all who own an app now also owned it then. */
+export function wereOwners(
+  present: readonly string[],
+  recorded: readonly string[] = [],
+): boolean {
+  return present.every(it => recorded.includes(it));
+}
