@@ -6,7 +6,7 @@ import { parseFailure } from './parseFailure.mjs';
 export async function makeFail(args) {
   const { port, requests } = parseFailure(args);
   const { url, adminToken } = await findPracticeCluster(port);
-  for (const { said, method, path, body, isDone } of requests) {
+  for (const { said, method, path, body, isDone, refusal } of requests) {
     const response = await fetch(url + path, {
       method,
       headers: {
@@ -22,7 +22,9 @@ export async function makeFail(args) {
     if (!response.ok) throw new Problem(`${answer.message}.`);
     if (isDone && !isDone(answer)) {
       const known = Object.keys(answer.data).join(', ');
-      throw new Problem(`The cluster has no such node. Valid names: ${known}.`);
+      throw new Problem(
+        refusal ?? `The cluster has no such node. Valid names: ${known}.`,
+      );
     }
     process.stdout.write(`${said}\n`);
   }

@@ -18,6 +18,7 @@ export const USAGE = `Inject a failure into the running practice cluster:
   pod delete [--force] NAME...      delete pods
   node stop [--hard] NODE           stop its kubelet; --hard: cut its power
   node start NODE
+  node add NODE                     add an empty node, such as node-4
   node unplug NODE                  disconnect its network
   node plug NODE
   node block-raft NODE              block Consul's port 8300; gossip continues
@@ -55,6 +56,9 @@ function requestsFor([subject, verb, ...names], values) {
       values.hard && verb === 'stop' ? 'power-cut' : NODE_STATES[verb];
     if (names.length === 1) return [change(names[0], state)];
   }
+  if (subject === 'node' && verb === 'add' && names.length === 1) {
+    return [addNode(names[0])];
+  }
   if (subject === 'storage' && ['on', 'off'].includes(verb) && !names.length) {
     return [change('storage', verb)];
   }
@@ -91,6 +95,15 @@ function fill(claim, percent) {
     method: 'PATCH',
     path: `/api/v1/namespaces/${NAMESPACE}/persistentvolumeclaims/${encodeURIComponent(claim)}`,
     body: { metadata: { annotations: { 'practice-cluster/fill': percent } } },
+  };
+}
+
+function addNode(name) {
+  return {
+    ...change(name, 'new'),
+    said: `${name}: running`,
+    isDone: ({ data }) => data[name] === 'running',
+    refusal: `Cannot add ${name}. Choose an unused name from node-4 to node-99.`,
   };
 }
 

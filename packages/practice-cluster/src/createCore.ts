@@ -44,12 +44,16 @@ export interface Core {
   setStorage(on: boolean): void;
 }
 
-const MACHINES: readonly MachineSpec[] = ['a', 'b', 'c'].map((zone, index) => ({
-  name: `node-${index + 1}`,
-  zone,
-  address: `10.99.0.${index + 11}`,
-  podPrefix: `10.244.${index + 1}`,
-}));
+const ZONES = ['a', 'b', 'c'];
+
+function machineSpec(name: string, index: number): MachineSpec {
+  return {
+    name,
+    zone: ZONES[index % ZONES.length],
+    address: `10.99.0.${index + 11}`,
+    podPrefix: `10.244.${index + 1}`,
+  };
+}
 
 /**
  * Creates a core of three nodes in three zones. Its behaviour depends only on
@@ -64,8 +68,8 @@ export function createCore(options: CoreOptions): Core {
   const events = new EventRecorder(store, clock, random);
   const nodes = new Map<string, RuntimeNode>();
   const machines = new Map<string, Machine>();
-  for (const spec of MACHINES) {
-    const machine = new Machine(spec, clock);
+  const addNode = (name: string): RuntimeNode => {
+    const machine = new Machine(machineSpec(name, nodes.size), clock);
     const kubelet = new Kubelet({
       store: kubeletStore,
       clock,
@@ -74,9 +78,12 @@ export function createCore(options: CoreOptions): Core {
       machine,
       events,
     });
-    machines.set(spec.name, machine);
-    nodes.set(spec.name, { machine, kubelet });
-  }
+    const node = { machine, kubelet };
+    machines.set(name, machine);
+    nodes.set(name, node);
+    return node;
+  };
+  for (const name of ['node-1', 'node-2', 'node-3']) addNode(name);
   const snapshotter = new Snapshotter(store, clock, machines);
   const provisioner = new LocalProvisioner(
     store,
@@ -88,7 +95,7 @@ export function createCore(options: CoreOptions): Core {
   );
   return {
     runtime: DefaultPodRuntime.create(store, clock, network, nodes),
-    machines: DefaultMachines.create(nodes, clock, random, network),
+    machines: DefaultMachines.create(nodes, clock, random, network, addNode),
     setStorage: on => provisioner.setOn(on),
     start() {
       events.start();

@@ -13,8 +13,9 @@ export class DefaultMachines implements Machines {
     clock: Clock,
     random: Random,
     network: Network,
+    addNode: (name: string) => RuntimeNode,
   ): DefaultMachines {
-    return new DefaultMachines(nodes, clock, random, network);
+    return new DefaultMachines(nodes, clock, random, network, addNode);
   }
 
   private constructor(
@@ -22,10 +23,15 @@ export class DefaultMachines implements Machines {
     private readonly clock: Clock,
     private readonly random: Random,
     private readonly network: Network,
+    private readonly addNode: (name: string) => RuntimeNode,
   ) {}
 
   names(): string[] {
     return [...this.nodes.keys()];
+  }
+
+  add(name: string): void {
+    this.addNode(name).kubelet.start();
   }
 
   stop(name: string): void {

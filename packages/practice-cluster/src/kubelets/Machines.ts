@@ -1,6 +1,8 @@
 /** Failures of nodes on demand. Unknown names throw. */
 export interface Machines {
   names(): string[];
+  /** Boots a new host with an empty disk, which registers its Node. */
+  add(name: string): void;
   /** Stops the kubelet; the node's containers keep running. */
   stop(name: string): void;
   /** Every process on the node is gone at once; its disk stays. */

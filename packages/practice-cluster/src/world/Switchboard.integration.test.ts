@@ -92,6 +92,18 @@ describe('the ConfigMap of failures', () => {
     expect(store.list('storageclasses')).toHaveLength(1);
   });
 
+  it('adds a node, which can fail like the others', () => {
+    const { clock, read, write, ready } = prepare();
+    write({ 'node-4': 'new', 'Node 5': 'new', storage: 'new' });
+    clock.advance(60_000);
+    expect(ready('node-4')).toBe('True');
+    expect(read().data).toMatchObject({ 'node-4': 'running', storage: 'on' });
+    expect(read().data).not.toHaveProperty('Node 5');
+    write({ 'node-4': 'power-cut' });
+    clock.advance(40_000);
+    expect(ready('node-4')).toBe('Unknown');
+  });
+
   it('puts back what it does not understand', () => {
     const { read, write } = prepare();
     write({ 'node-2': 'on fire', storage: 'maybe', 'node-9': 'power-cut' });

@@ -4,6 +4,9 @@ import { KubeObject, ObjectStore } from '../types';
 const NAMESPACE = 'kube-system';
 const NAME = 'failures';
 
+/** Two digits keep every node's address valid. */
+const NEW_NODE = /^node-[1-9]\d?$/;
+
 type Switch = (machines: Machines, node: string) => void;
 
 /**
@@ -51,8 +54,8 @@ export interface Switches {
 /**
  * Injects node and storage failures through the API. The ConfigMap
  * `kube-system/failures` has one key per node and one for the storage
- * provisioner. Invalid values are reverted, so it always shows the actual
- * state.
+ * provisioner. A new key with the value `new` adds a node. Invalid values are
+ * reverted, so it always shows the actual state.
  */
 export class Switchboard {
   private readonly states = new Map<string, string>();
@@ -85,6 +88,10 @@ export class Switchboard {
   private follow(object: KubeObject) {
     for (const [name, wanted] of Object.entries(object.data ?? {})) {
       const present = this.states.get(name);
+      if (present === undefined && wanted === 'new' && NEW_NODE.test(name)) {
+        this.switches.machines.add(name);
+        this.states.set(name, 'running');
+      }
       if (present === undefined || present === wanted) continue;
       if (this.turn(name, present, String(wanted))) {
         this.states.set(name, String(wanted));
