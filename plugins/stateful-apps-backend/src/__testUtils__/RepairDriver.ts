@@ -59,8 +59,7 @@ export class RepairDriver extends PracticeClusterStage {
   #isSlow = () => false;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
-  #consul?: JsonObject[];
-  #access?: JsonObject;
+  #config?: Parameters<typeof startChain>[1];
 
   static async start(
     data: DataPlace,
@@ -74,11 +73,13 @@ export class RepairDriver extends PracticeClusterStage {
       create?: CreateAppRequest;
       /** `statefulApps.access`. */
       access?: JsonObject;
+      /** Enables backups, with these settings of `statefulApps.backups`. */
+      backups?: JsonObject;
     } = {},
   ): Promise<RepairDriver> {
     const stage = new RepairDriver(1, data, set);
-    stage.#consul = options.consul;
-    stage.#access = options.access;
+    const { consul, access, backups } = options;
+    stage.#config = { consul, access, backups };
     if (options.container) {
       const containers = [{ name: 'consul', ...options.container }];
       const patch = { spec: { template: { spec: { containers } } } };
@@ -112,8 +113,7 @@ export class RepairDriver extends PracticeClusterStage {
     const { clock } = this.world;
     const { knex } = this.#database;
     this.#chain = await startChain(this.#cluster, {
-      consul: this.#consul,
-      access: this.#access,
+      ...this.#config,
       features: [
         mockServices.database.factory({ knex, migrations: { skip: false } }),
         ...this.#output.services(meta => this.#dieAt(meta)),

@@ -22,6 +22,8 @@ export interface RepairNote {
   at: string;
   /** For display only; the wording may change. */
   text: string;
+  /** `text` without its names of keys, tokens and services, for a place that other users can read. Omitted if it has none. */
+  countsOnly?: string;
   /** What a container printed. Only callers who may read the app's logs get it. */
   output?: string;
   /**
@@ -221,7 +223,8 @@ export interface RepairBackupsView {
  * - `pass`: finish the step. Its condition is met, or the next step checks its
  * result.
  * - `wait`: the step has started; check again in a second. With `isObstacle`,
- * only an operator can end the wait.
+ * only an operator can end the wait. With `isOpenEnded`, it has no time limit and
+ * can take hours, so check less often.
  * - `take-back`: the point of no return was journaled, but has had no visible
  * effect. Remove what it prepared, such as `peers.json` on each server. The
  * step then counts as failed and never started: `startedAt` is removed, and its
@@ -231,7 +234,13 @@ export interface RepairBackupsView {
 export type RepairMove =
   | { move: 'do'; step: number; why?: string }
   | { move: 'pass'; step: number; found: string }
-  | { move: 'wait'; step: number; why: string; isObstacle?: boolean }
+  | {
+      move: 'wait';
+      step: number;
+      why: string;
+      isObstacle?: boolean;
+      isOpenEnded?: boolean;
+    }
   | { move: 'take-back'; step: number; why: string }
   | { move: 'end'; state: Exclude<RepairState, 'running'>; why: string };
 

@@ -62,6 +62,17 @@ describe('a recovery', () => {
     expect(description).toMatch(/RecreatedEmpty\. Restore: done\. Now:/);
   });
 
+  it('names a run that stopped waiting, without its outdated instructions', () => {
+    const stopped = {
+      ...done(22, 'Quorum repair: action required. Add 2 nodes.'),
+      reason: 'RepairNeedsPerson',
+    };
+    const entries = [status(20, 'QuorumLost'), stopped, status(30, 'Healthy')];
+    expect(recovery('QuorumLost', entries).description).toBe(
+      `At ${at(20)}: It is QuorumLost. Quorum repair: ended unfinished at ${at(22)}. Check its remaining steps in History. Now: Healthy.`,
+    );
+  });
+
   it('keeps a loss that a later alert replaced, or that had no alert', () => {
     const loss = (minute: number) => status(minute, 'RecreatedEmpty');
     for (const entries of [

@@ -37,12 +37,21 @@ function entriesOf({ told, alertedAt, timeline }: Incident): TimelineEntry[] {
   return timeline.slice(0, alerted < 0 || start < 0 ? undefined : start);
 }
 
+/** An unfinished run may have done most of the work. Its instructions are outdated by now. */
+function describeUnfinished(entries: readonly TimelineEntry[]): string {
+  const run = entries.find(it => it.reason === 'RepairNeedsPerson');
+  if (!run) return 'It ended without an operation of this plugin.';
+  const [title] = run.sentence.split(': action required.');
+  return `${title}: ended unfinished at ${wholeSeconds(run.at)}. Check its remaining steps in History.`;
+}
+
 /** A restore sets the annotation too, so only a later one is an operator's. */
 function describeEnd(
   { set }: Incident,
   cause: TimelineEntry | undefined,
   run: TimelineEntry | undefined,
   wasLost: boolean,
+  entries: readonly TimelineEntry[],
 ): string[] {
   const accepted = Date.parse(set.annotations[ANNOTATION_ACCEPTED_LOSS] ?? '');
   const last = Math.max(
@@ -50,8 +59,7 @@ function describeEnd(
     ...[run, cause].flatMap(it => (it ? Date.parse(wholeSeconds(it.at)) : [])),
   );
   const isAccepted = wasLost && (run ? accepted > last : accepted >= last);
-  if (!run && !isAccepted)
-    return ['It ended without an operation of this plugin.'];
+  if (!run && !isAccepted) return [describeUnfinished(entries)];
   return [
     ...(run ? [run.sentence] : []),
     ...(isAccepted
@@ -83,7 +91,7 @@ export function recoveryNotice(notice: Notice, incident: Incident): Notice {
     cause
       ? `At ${wholeSeconds(cause.at)}: ${cause.sentence}`
       : `Before: ${FAILURE_MODES[reason as FailureMode] ?? `${reason}.`}`,
-    ...describeEnd(incident, cause, run, wasLost),
+    ...describeEnd(incident, cause, run, wasLost, entries),
     `Now: ${notice.description}`,
   ].join(' ');
   return wasLost

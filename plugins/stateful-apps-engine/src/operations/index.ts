@@ -38,6 +38,7 @@ export * from './steps/objects/readConfigCheck';
 export * from './steps/objects/scratchPods';
 export * from './steps/objects/swapClaims';
 export * from './steps/objects/temporaryPod';
+export { joinStep } from './steps/progress';
 export * from './steps/STEPS';
 export * from './steps/writes/fieldManagers';
 export * from './steps/writes/PlannedWrite';

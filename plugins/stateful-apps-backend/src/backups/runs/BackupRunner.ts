@@ -120,7 +120,7 @@ export class BackupRunner implements BackupTaker {
     const { ref, setUid, occasion } = run;
     if (appUidOf(this.options.apps.record(ref).statefulSet) !== setUid) return;
     const repairs = await this.options.repairs.running();
-    if (repairs.some(repair => repair.setUid === setUid)) return;
+    if (repairs.some(it => it.setUid === setUid && !it.dataBackAt)) return;
     await this.attempt(ref, run, { occasion, attempt: 2 });
   }
 
@@ -183,8 +183,12 @@ export class BackupRunner implements BackupTaker {
       throw new Error('The StatefulSet was recreated during the backup.');
     }
     const clusters = backups.map(it => it.app.cluster);
-    const { request, approvedAt, endedAt } =
-      (await repairs.lastRestore(ref, clusters)) ?? {};
+    const {
+      request,
+      approvedAt,
+      dataBackAt,
+      endedAt = dataBackAt,
+    } = (await repairs.lastRestore(ref, clusters)) ?? {};
     // A rebuild continues the data that it found, including an earlier loss.
     const source =
       request?.repair === 'restore'

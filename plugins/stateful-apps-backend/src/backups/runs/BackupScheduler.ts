@@ -11,7 +11,7 @@ import { BackupRuns, StoredRun } from './BackupRuns';
 import { BackupSlots } from './BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';
 import { BackupStatuses, Reading } from './BackupStatuses';
-import { isOfSet, RepairActivity } from './RepairActivity';
+import { isOfSet, RepairActivity, RepairSummary } from './RepairActivity';
 import { RunTracker } from './RunTracker';
 
 const TICK_MS = 5_000;
@@ -23,7 +23,8 @@ export interface Turn {
   record: AppRecord;
   /** As of the start of the tick. */
   state: BackupState;
-  isBeingRepaired: boolean;
+  /** The operation that is running on the app. */
+  repair?: RepairSummary;
   /** Starts the next attempt for an occasion, if one is due and a slot is free. Returns the attempt before it. */
   attempt(
     trigger: BackupTrigger,
@@ -145,7 +146,7 @@ export class BackupScheduler {
         key,
         record,
         state: stateOf(set),
-        isBeingRepaired: running.some(it => isOfSet(it, set)),
+        repair: running.find(it => isOfSet(it, set)),
         attempt: (...parameters) => this.#attempt(record, ...parameters),
       };
       try {

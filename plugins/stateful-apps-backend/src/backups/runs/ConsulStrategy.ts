@@ -98,8 +98,7 @@ export class ConsulStrategy implements BackupStrategy {
       name: 'rehearsal',
       schedule: isRunning ? settings.rehearsalSchedule : undefined,
     });
-    // During a repair the cluster can be empty. The backup follows the repair.
-    if (turn.isBeingRepaired || !isRunning) return state;
+    if (!isRunning || this.#waitsForRepair(turn)) return state;
 
     const attempt = (trigger: BackupTrigger, occasion: string) =>
       turn.attempt(trigger, occasion, claim =>
@@ -109,9 +108,9 @@ export class ConsulStrategy implements BackupStrategy {
     if (outage) await attempt('quorum-lost', outage);
     // Any other backup needs a leader.
     if (isInOutage(record.assessed) && this.#lacksLeader(record)) return state;
-    const repair = this.#repaired.find(it => isOfSet(it, set));
-    if (repair) await attempt('after-repair', `repair:${repair.id}`);
-    await this.#rehearseIfDue(record, state);
+    const occasion = this.#repairOccasion(turn);
+    if (occasion) await attempt('after-repair', occasion);
+    if (!turn.repair) await this.#rehearseIfDue(record, state);
 
     const dueAt = state.backup_due_at;
     if (!schedule || !dueAt) return state;
@@ -138,6 +137,24 @@ export class ConsulStrategy implements BackupStrategy {
 
   read({ key, record }: Turn, state: BackupState): Promise<Reading> {
     return this.options.status.read(key, record, state);
+  }
+
+  /**
+   * During a repair the cluster can be empty, so the backup follows the repair.
+   * But servers that have yet to start can take hours, and the data may have one copy.
+   */
+  #waitsForRepair({ repair, record }: Turn): boolean {
+    if (!repair) return false;
+    if (!repair.dataBackAt || this.#lacksLeader(record)) return true;
+    const { pods = [] } = this.options.inputs.inputsOf(record.view.ref) ?? {};
+    const started = pods.filter(it => it.phase === 'Running');
+    return started.length >= record.statefulSet.replicas;
+  }
+
+  #repairOccasion({ repair, record }: Turn): string | undefined {
+    if (repair) return `data-back:${repair.id}`;
+    const done = this.#repaired.find(it => isOfSet(it, setKeyOf(record)));
+    return done && `repair:${done.id}`;
   }
 
   #lacksLeader({ view }: AppRecord): boolean {

@@ -7,6 +7,7 @@ import {
   parseBackupSchedule,
   SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { joinStep } from '@stateful-apps/engine/operations';
 import { Knex } from 'knex';
 import { appColumns } from '../../lib/database/queries';
 import { AppRecord } from '../../status/AppStore';
@@ -18,6 +19,8 @@ export interface RepairSummary extends SetKey {
   request: RepairRequest;
   approvedAt: string;
   endedAt?: string;
+  /** Since when a running quorum repair has had all data back. */
+  dataBackAt?: string;
 }
 
 /** Reads from the repair journal what backups depend on. */
@@ -25,7 +28,7 @@ export class RepairActivity {
   constructor(private readonly knex: Knex) {}
 
   running(): Promise<RepairSummary[]> {
-    return read(this.knex('repairs').where({ state: 'running' }));
+    return this.#withProgress(this.#running());
   }
 
   /** Users' repairs that completed after a timestamp, newest first. */
@@ -37,22 +40,26 @@ export class RepairActivity {
     );
   }
 
-  /** The latest completed rebuild or full restore under the app's name, also under its cluster's former names. */
+  /** The latest quorum repair that has its data back, or completed full restore, under the app's name, also under its cluster's former names. */
   async lastRestore(
     { cluster, namespace, name }: AppRef,
     formerClusters: string[],
   ): Promise<RepairSummary | undefined> {
-    const done = await read(
-      this.#done()
+    const ofApp = (query: Knex.QueryBuilder) =>
+      query
         .where({ namespace, name })
-        .whereIn('cluster', [...new Set([cluster, ...formerClusters])]),
-    );
-    return done.find(
-      ({ request }) =>
-        request.repair === 'quorum' ||
-        (request.repair === 'restore' &&
-          request.keys === undefined &&
-          request.prefix === undefined),
+        .whereIn('cluster', [...new Set([cluster, ...formerClusters])]);
+    const running = await this.#withProgress(ofApp(this.#running()));
+    const done = await read(ofApp(this.#done()));
+    return (
+      running.find(it => it.dataBackAt) ??
+      done.find(
+        ({ request }) =>
+          request.repair === 'quorum' ||
+          (request.repair === 'restore' &&
+            request.keys === undefined &&
+            request.prefix === undefined),
+      )
     );
   }
 
@@ -72,6 +79,27 @@ export class RepairActivity {
     );
   }
 
+  async #withProgress(query: Knex.QueryBuilder): Promise<RepairSummary[]> {
+    const repairs = await read(query);
+    for (const repair of repairs)
+      if (repair.request.repair === 'quorum')
+        repair.dataBackAt = await this.#dataBackAt(repair.id);
+    return repairs;
+  }
+
+  async #dataBackAt(id: string): Promise<string | undefined> {
+    const run = await this.knex('repairs').where({ id }).first('plan');
+    const step = await this.knex('repair_steps')
+      .where({ repair_id: id, step: joinStep(JSON.parse(run.plan)) - 1 })
+      .whereIn('outcome', ['done', 'unfinished'])
+      .first('ended_at');
+    return step?.ended_at;
+  }
+
+  #running(): Knex.QueryBuilder {
+    return this.knex('repairs').where({ state: 'running' });
+  }
+
   #done(): Knex.QueryBuilder {
     return this.knex('repairs')
       .where({ state: 'done' })
@@ -79,9 +107,12 @@ export class RepairActivity {
   }
 }
 
-/** Whether the cluster can be empty or half restored during the repair. */
-export function replacesData({ request }: RepairSummary): boolean {
-  return ['quorum', 'restore', 'form-cluster'].includes(request.repair);
+/** Whether the cluster can be empty or half restored at this point of the repair. */
+export function replacesData(repair: RepairSummary): boolean {
+  return (
+    ['quorum', 'restore', 'form-cluster'].includes(repair.request.repair) &&
+    !repair.dataBackAt
+  );
 }
 
 export function isOfSet(repair: SetKey, set: SetKey): boolean {

@@ -161,6 +161,8 @@ export class RepairRunner {
       case 'wait': {
         const changed = asWaiting(run, move, at);
         if (changed) await this.#write(move.step, changed);
+        if (move.isOpenEnded)
+          await sleep(this.#tools.clock, 5 * PAUSE_MS, this.#signal);
         return 'later';
       }
       case 'pass':
@@ -380,9 +382,7 @@ export class RepairRunner {
     return this.#inJournal(journal.writeStep(this.#lock.hold, step, current));
   }
 
-  /**
-   * A brief database failure must not fail a step that is changing the cluster.
-   */
+  /** A brief database failure must not fail a step that changes the cluster. */
   async #inJournal(written: Promise<void>): Promise<void> {
     try {
       await written;

@@ -24,10 +24,12 @@ export function withNote(notes: RepairNote[], note: RepairNote): RepairNote[] {
     : [...notes, note];
 }
 
+const OBSTACLE_GONE = 'The obstacle is no longer reported.';
+
 /** Ends the obstacle that a step waited for, if there is one. */
 export function withoutObstacle(notes: RepairNote[], at: string): RepairNote[] {
   return notes.at(-1)?.code === 'obstacle'
-    ? [...notes, { at, text: 'The obstacle is no longer reported.' }]
+    ? [...notes, { at, text: OBSTACLE_GONE }]
     : notes;
 }
 
@@ -41,8 +43,12 @@ export function asWaiting(
   const isWaiting = action?.type === 'await' || action?.type === 'verify';
   const before = run.steps[move.step];
   const { startedAt = isWaiting ? at : undefined } = before;
+  // A wait of hours keeps one note, however often a failed probe interrupts it.
+  const isResumed =
+    move.isOpenEnded && before.notes.at(-1)?.text === OBSTACLE_GONE;
+  const earlier = isResumed ? before.notes.slice(0, -1) : before.notes;
   const notes = move.isObstacle
-    ? withNote(before.notes, { at, text: move.why, code: 'obstacle' })
+    ? withNote(earlier, { at, text: move.why, code: 'obstacle' })
     : withoutObstacle(before.notes, at);
   return startedAt !== before.startedAt || notes !== before.notes
     ? { ...before, startedAt, notes }

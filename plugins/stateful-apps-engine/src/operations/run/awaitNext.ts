@@ -16,6 +16,7 @@ import {
   rejoinInstructions,
 } from './instructions';
 import {
+  awaitsNodes,
   changedReplicas,
   findObstacle,
   findRejectedPod,
@@ -88,6 +89,8 @@ export function awaitNext(
   const cause =
     obstacle?.sentence ?? findRejectedPod(run, inputs) ?? describeWait(inputs);
   const why = cause ? `${sentence} ${cause}` : sentence;
+  if (!obstacle && awaitsNodes(run, inputs))
+    return { move: 'wait', step, why, isObstacle: true, isOpenEnded: true };
   const countedMs = Math.min(workedMs, timeSinceWait(run, inputs));
   if (
     !hasTimedOut(
@@ -100,11 +103,17 @@ export function awaitNext(
   ) {
     return { move: 'wait', step, why };
   }
-  const instructions =
-    until === 'leader'
-      ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
-      : rejoinInstructions(run, now);
-  return `${why} The step timed out.${instructions}`;
+  return `${why} The step timed out.${instructionsFor(until, run, now)}`;
+}
+
+function instructionsFor(
+  until: RepairCondition,
+  run: RepairRun,
+  inputs: AppInputs,
+): string {
+  return until === 'leader'
+    ? continueWithoutInstructions(run, inputs) || bootstrapInstructions(run)
+    : rejoinInstructions(run, inputs);
 }
 
 /** Whether this release can run an operation, which a later release may have planned. */

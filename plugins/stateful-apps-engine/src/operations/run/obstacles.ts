@@ -8,9 +8,9 @@ import {
   RepairRisk,
   RepairRun,
 } from '../../common';
-import { assessApp } from '../../status/assessApp';
-import { currentStep, dueSince } from '../steps/progress';
-import { isAwaited } from './conditions';
+import { assessApp, assessWithClock } from '../../status/assessApp';
+import { awaitsServers, currentStep, dueSince } from '../steps/progress';
+import { isAwaited, leaderCondition } from './conditions';
 
 /** A change of the replica count is visible well within this time. */
 const SEEN_MS = 20_000;
@@ -120,6 +120,27 @@ export function findRemedy(
     isLasting:
       Math.min(Date.parse(inputs.now) - Date.parse(since), waitedMs) > GRACE_MS,
   };
+}
+
+/**
+ * Whether a quorum repair waits for nodes that an operator must add. Without its
+ * leader, the repair has a worse problem, and its time limit applies again.
+ */
+export function awaitsNodes(run: RepairRun, inputs: AppInputs): boolean {
+  if (!awaitsServers(run) || inputs.pods.every(it => it.nodeName)) return false;
+  const { view, replicas } = assessWithClock(inputs, 0);
+  const lacksNode = replicas.some(({ state, reason, mode }, index) => {
+    if (state !== 'needs-person' || reason !== 'Unschedulable') return false;
+    // No new node helps a PVC that is unbound, or on another node's disk.
+    return (
+      mode !== 'VolumeUnavailable' ||
+      view.identities[index].volumes.every(
+        ({ claim, survival }) =>
+          !claim || (claim.phase === 'Bound' && survival === 'survives-pod'),
+      )
+    );
+  });
+  return lacksNode && leaderCondition.check(inputs, run).isMet;
 }
 
 /** How the current state has drifted from a plan. */

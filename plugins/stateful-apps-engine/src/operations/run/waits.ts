@@ -8,16 +8,29 @@ import {
   waitedUntil,
 } from '../../status/waits/findWait';
 import { isLasting, WAITS } from '../../status/waits/WAITS';
+import { awaitsServers, currentStep } from '../steps/progress';
 import { isAwaited } from './conditions';
 
-/** How long ago an announced wait last held up a pod that the run waits for, in milliseconds. */
+/** When a quorum repair last lacked nodes, in milliseconds, or 0. The journal keeps that across restarts. */
+function lackedNodesUntil(run: RepairRun, now: string): number {
+  if (!awaitsServers(run)) return 0;
+  const { notes } = run.steps[currentStep(run)];
+  const last = notes.findLastIndex(it => it.code === 'obstacle');
+  return last < 0 ? 0 : Date.parse(notes[last + 1]?.at ?? now);
+}
+
+/** How long ago an announced wait, or a lack of nodes, last held up a pod that the run waits for, in milliseconds. */
 export function timeSinceWait(run: RepairRun, inputs: AppInputs): number {
   const now = Date.parse(inputs.now);
   const isConsul = inputs.statefulSet.app.kind === 'consul';
   const pods = inputs.pods.filter(
     ({ ordinal = -1, name }) => isConsul || isAwaited(run, { ordinal, name }),
   );
-  return Math.max(now - waitedUntil(pods, inputs, now), 0);
+  const until = Math.max(
+    waitedUntil(pods, inputs, now),
+    lackedNodesUntil(run, inputs.now),
+  );
+  return Math.max(now - until, 0);
 }
 
 /** Names the first announced wait of an app's pods. */

@@ -51,18 +51,37 @@ function stepFor({ ref, identities, verdict }: AppView): NextStep {
   );
 }
 
+/** The server on a lost node, if a pod that only lacks a node would hide Consul's outage. */
+function hiddenLoss(
+  { kind, verdict, identities }: AppView,
+  { replicas }: Assessment,
+): AppView['identities'][number] | undefined {
+  const lacksNode = ['PendingByAntiAffinity', 'Unschedulable'].includes(
+    verdict.reason,
+  );
+  if (kind !== 'consul' || !lacksNode) return undefined;
+  return identities.find((_, index) =>
+    ['NodeLost', 'TerminatingStuck'].includes(replicas[index].mode),
+  );
+}
+
 /**
  * Makes an overdue outage require action. Only the app's status changes: repairs
  * are offered, refused and given up by the states of the replicas.
  */
-export function escalateOutage(
-  view: AppView,
-  { overdue, replicas }: Assessment,
-): AppView {
-  const { verdict } = view;
-  const { state, reason } = verdict;
-  if (!overdue || state === 'needs-person' || EXEMPT.includes(reason))
-    return view;
+export function escalateOutage(view: AppView, assessment: Assessment): AppView {
+  const { overdue, replicas } = assessment;
+  const { state, reason } = view.verdict;
+  if (!overdue || EXEMPT.includes(reason)) return view;
+  const lost = hiddenLoss(view, assessment);
+  if (state === 'needs-person' && !lost) return view;
+  const verdict = lost
+    ? {
+        ...view.verdict,
+        sentence: `${lost.name}: ${lost.sentence} ${view.verdict.sentence}`,
+        next: lost.next,
+      }
+    : view.verdict;
   const isBack = state === 'healthy';
   const outlook = describeOutlook(
     verdict,
@@ -83,7 +102,7 @@ export function escalateOutage(
       } ${outlook} ${
         isBack ? 'It has just returned, as it did before.' : verdict.sentence
       }`,
-      next: stepFor(view),
+      next: stepFor({ ...view, verdict }),
       evidence: [
         evidence(`StatefulSet/${view.ref.name}`, 'outage since', overdue.since),
         ...verdict.evidence,

@@ -12,7 +12,7 @@ import {
 import { PLANNERS } from '../plan/planners';
 import { isAborting } from '../run/abort';
 import { timeNotCopied, timeSinceWait } from '../run/waits';
-import { currentStep, dueSince } from '../steps/progress';
+import { awaitsServers, currentStep, dueSince } from '../steps/progress';
 import { STEPS } from '../steps/STEPS';
 
 /** What a run is doing, as the start of a sentence. */
@@ -145,6 +145,8 @@ function latestNote(run: RepairRun): RepairNote | undefined {
 
 /** What keeps a run from continuing until an operator acts. */
 export function whyBlocked(run: RepairRun, now: string): string | undefined {
+  // The pods report a lack of nodes themselves, and its end sooner than the journal.
+  if (awaitsServers(run)) return undefined;
   const note = latestNote(run);
   if (
     note?.code !== 'obstacle' ||

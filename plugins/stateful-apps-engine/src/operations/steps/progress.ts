@@ -1,5 +1,6 @@
 import {
   AppInputs,
+  RepairPlan,
   RepairRun,
   RepairStepRun,
   ServerPin,
@@ -127,6 +128,25 @@ export function isRecovery({
 export function currentStep({ steps }: RepairRun): number {
   const index = steps.findIndex(it => !it.outcome || it.outcome === 'failed');
   return index < 0 ? steps.length - 1 : index;
+}
+
+/**
+ * The index of a quorum repair's wait for the other servers. The steps before it
+ * bring all data back.
+ *
+ * @internal
+ */
+export function joinStep({ steps }: RepairPlan): number {
+  return steps.findIndex(
+    ({ action }) => action?.type === 'await' && action.until === 'voters',
+  );
+}
+
+/** Whether a quorum repair has its data back, and waits for the other servers. */
+export function awaitsServers(run: RepairRun): boolean {
+  return (
+    run.request.repair === 'quorum' && currentStep(run) === joinStep(run.plan)
+  );
 }
 
 /** Whether a rebuild has deleted the servers, and has not restored their data. */

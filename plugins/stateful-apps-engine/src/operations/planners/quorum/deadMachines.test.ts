@@ -1,5 +1,6 @@
 import { annotatedBy } from '../../../__testUtils__/annotatedBy';
 import { AppInputs, IdentityIncarnation } from '../../../common';
+import { assessApp } from '../../../status/assessApp';
 import { nextHistory } from '../../../status/history/history';
 import {
   LOST_AT,
@@ -102,6 +103,9 @@ it('recovers quorum after two hosts died', () => {
   const annotations = annotatedBy(asked.command!);
   inputs = { ...inputs, statefulSet: { ...inputs.statefulSet, annotations } };
   for (const ordinal of LOST) {
+    expect(assessApp(inputs, 1).identities[ordinal].next?.sentence).toMatch(
+      /^Keep the host of \S+ off/,
+    );
     const nodeName = nodeOf(ordinal);
     expect(asked.sentence).toContain(`may still be running on ${nodeName}`);
     const told = fence();

@@ -1,6 +1,7 @@
 import { NodeFacts, PodFacts } from '../../../common';
 import { AssessContext } from '../../context';
 import { isLive } from '../../contextQueries';
+import { outageOf } from '../../hostsOff';
 import { EXPECTED_DURATIONS } from '../../thresholds';
 import { evidence } from '../check';
 import { nextStep, operatorStep } from '../nextStep';
@@ -24,7 +25,7 @@ export const checkNode: IdentityCheck = ({ context, slot }) => {
     ),
   ];
   return isOverdue(context, pod)
-    ? stuck(pod, node, facts)
+    ? stuck(context, pod, node, facts)
     : lost(pod, node, facts);
 };
 
@@ -36,17 +37,21 @@ function isOverdue({ now }: AssessContext, pod: PodFacts): boolean {
 }
 
 function stuck(
+  context: AssessContext,
   pod: PodFacts,
   node: NodeFacts,
   facts: IdentityVerdict['evidence'],
 ): IdentityVerdict {
+  const { confirmation } = outageOf(context, node.name, pod.uid);
   return {
     state: 'needs-person',
     mode: 'TerminatingStuck',
     reason: 'StuckOnLostNode',
     sentence: `The pod cannot be replaced: node ${node.name} is not responding, and Kubernetes waits for it to terminate the old pod.`,
     next: operatorStep(
-      `Bring node ${node.name} back. If the host is permanently off, delete its Node object; the pod is then replaced.`,
+      confirmation
+        ? `Keep the host of ${node.name} off, as confirmed, and delete its Node object; the pod is then replaced.`
+        : `Bring node ${node.name} back. If the host is permanently off, delete its Node object; the pod is then replaced.`,
     ),
     evidence: [
       ...facts,

@@ -7,6 +7,7 @@ import {
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
+import { hostOffConfirmations } from '../../hostsOff';
 import { drainOf } from '../../placement/nodeDrain';
 import { admits } from '../../placement/placement';
 import { nodesOfVolumes } from '../../placement/scheduler';
@@ -19,6 +20,8 @@ import { KubernetesReason } from './ReplicaReason';
 
 const BRING_BACK =
   'Bring back the node that holds the volume. Or delete the PVC, which discards its data; the next pod starts empty.';
+
+const ADD_NODE = 'Add a node, or bring back a missing one.';
 
 /** These scheduler phases run after a node was found. */
 const BINDING_FAILED = /running (Reserve|PreBind) plugin "VolumeBinding"/;
@@ -34,7 +37,7 @@ const CAUSES: Array<[RegExp, FailureMode, string]> = [
   [
     /pod anti-affinity/i,
     'PendingByAntiAffinity',
-    'Add a node, or bring back a missing one. If you let two replicas share a node, one node failure stops both.',
+    `${ADD_NODE} If you let two replicas share a node, one node failure stops both.`,
   ],
 ];
 const ONLY_COPY =
@@ -62,6 +65,21 @@ function isExcluded(
 ): boolean {
   const last = history.findLast(it => it.ordinal === ordinal && it.from.nodeId);
   return leftOut?.includes(last?.from.nodeId ?? '') ?? false;
+}
+
+const ADD_NEW_NODE =
+  'Add a new node. Wipe the Consul data of a lost host before you start it again: its old server can cause a split brain.';
+
+/** Whether a missing host may have a server that a repair excludes. `leftOut` has only repairs that have ended. */
+function hasGivenUpHost(context: AssessContext): boolean {
+  const { set, inputs, nodes } = context;
+  return (
+    set.app.kind === 'consul' &&
+    (Boolean(inputs.leftOut?.length) ||
+      hostOffConfirmations(context).some(
+        it => nodes.get(it.node)?.ready !== 'True',
+      ))
+  );
 }
 
 /** Deleting a PVC helps only if the StatefulSet recreates it, and is safe only if no other pod uses it. */
@@ -122,8 +140,7 @@ function causeOnOwnNode(
       : {
           mode: 'VolumeUnavailable',
           why: 'No Ready node is known that can mount its volume.',
-          remedy:
-            "Add or bring back a node in the volume's zone. Keep the PVC: the volume does not depend on one node.",
+          remedy: `${hasGivenUpHost(context) ? 'Add a new' : 'Add or bring back a'} node in the volume's zone. Keep the PVC: the volume does not depend on one node.`,
         };
   }
   const staying = nodes.filter(it => !drainOf(it)?.isRemoval);
@@ -185,6 +202,13 @@ function causeInTemplate(
   };
 }
 
+function safeRemedy({ context, slot }: IdentityCase, remedy: string): string {
+  if (remedy === BRING_BACK) return volumeRemedy(context, slot);
+  return hasGivenUpHost(context)
+    ? remedy.replace(ADD_NODE, ADD_NEW_NODE)
+    : remedy;
+}
+
 /** A pod that cannot be scheduled. */
 export const checkScheduled: IdentityCheck = item => {
   const { context, slot } = item;
@@ -219,9 +243,7 @@ export const checkScheduled: IdentityCheck = item => {
     isOutsideTemplate: mode === 'VolumeUnavailable' && !inTemplate,
     ...(own?.until && { downUntil: own.until }),
     next: isStuck
-      ? operatorStep(
-          remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy,
-        )
+      ? operatorStep(safeRemedy(item, remedy))
       : nextStep(
           outlook,
           condition.lastTransitionTime,
