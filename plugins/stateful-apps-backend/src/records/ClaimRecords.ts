@@ -102,6 +102,10 @@ export class ClaimRecords {
     return entry && claimLossesOf(entry.record);
   }
 
+  restoresOf(ref: AppRef): AppInputs['restores'] {
+    return this.#entries.get(stringifyAppRef(ref))?.record.restores;
+  }
+
   /** Stores what an assessment has found about lost data. */
   decide(ref: AppRef, losses: Record<string, ClaimLoss>): void {
     if (Object.keys(losses).length === 0) return;

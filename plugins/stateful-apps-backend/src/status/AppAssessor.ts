@@ -130,6 +130,7 @@ export class AppAssessor {
         lineage: this.sources.lineages?.of(ref),
         replacedClaims: this.sources.claimRecords?.of(ref),
         claimLosses: this.sources.claimRecords?.lossesOf(ref),
+        restores: this.sources.claimRecords?.restoresOf(ref),
         mustSurvive: this.sources.backups?.mustSurvive,
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),

@@ -65,8 +65,10 @@ export interface AppSources {
     | 'memberRecord'
     | 'replacedClaims'
     | 'claimLosses'
+    | 'restores'
     | 'mustSurvive'
     | 'recovery'
+    | 'restoreTrial'
     | 'backups'
     | 'snapshotSchedule'
   >;

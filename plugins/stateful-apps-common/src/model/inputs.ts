@@ -28,7 +28,12 @@ import { EndpointSliceFacts, ServiceFacts } from './services';
 import { SnapshotInputs, SnapshotScheduleInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
 import { AutoscalerFacts } from './workload';
-import { CopyLocation, LossKind } from './protection';
+import {
+  CopyLocation,
+  LossKind,
+  ProtectionSchedule,
+  RestoreTrial,
+} from './protection';
 
 /** Keeps the decision about a PVC that started empty, after its evidence has expired. */
 export interface ClaimLoss {
@@ -36,6 +41,19 @@ export interface ClaimLoss {
   state: 'open' | 'expected' | 'ended';
   /** As in `RecordedLoss`. */
   earlierAcceptance?: string;
+}
+
+/** A restore of volumes. Its times are Unix seconds. */
+export interface RecordedRestore {
+  /** Tells two restores of one set apart. */
+  sequence: number;
+  at: number;
+  /** When the restored data was saved. */
+  dataAt: number;
+  /** Set if it replaced the data of all replicas, also of those that it did not restore. */
+  isWhole?: boolean;
+  /** The PVCs that it has filled or set aside. */
+  claims: string[];
 }
 
 /** The labels and annotations of a Kubernetes object. @public */
@@ -335,6 +353,8 @@ export interface AppInputs {
   }>;
   /** What earlier assessments found about the data that each PVC lacks, by its UID. */
   claimLosses?: Readonly<Record<string, ClaimLoss>>;
+  /** The restores that earlier assessments found. Their PVCs can be gone. */
+  restores?: readonly RecordedRestore[];
   /** `statefulApps.protection.mustSurvive`. Default: `pvc` and `node`. */
   mustSurvive?: readonly LossKind[];
   /** Absent unless this plugin's backups are enabled for the app. */
@@ -351,7 +371,10 @@ export interface AppInputs {
     location?: CopyLocation;
     /** When the oldest backup of this StatefulSet was taken. */
     oldestAt?: string;
+    timing?: ProtectionSchedule;
   };
+  /** The newest trial under this app's name, with the UID of the app that it was for, if known. */
+  restoreTrial?: RestoreTrial & { setUid?: string };
   /** Absent for Consul, whose schedule takes backups. */
   snapshotSchedule?: SnapshotScheduleInputs;
   /** `statefulApps.defaultLabels` and `defaultAnnotations`. */

@@ -240,7 +240,7 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       optional: ['ordinal'],
       needsNewerRole: true,
       permissions: ['restore'],
-      facts: ['claimUsers'],
+      facts: ['claimUsers', 'autoscalers'],
       transitions: 'snapshot',
     },
     'set-schedule': {

@@ -167,6 +167,8 @@ export type RepairAction =
         | { bootstrapExpect: number; from: string };
       /** Set if the update strategy is `OnDelete` by then, and later steps replace the pods. */
       isPaced?: true;
+      /** Set if it returns to the replica count from before the run. */
+      isReturn?: true;
     }
   | {
       type: 'check-restore' | 'restore-keys' | 'verify-restore';
@@ -267,6 +269,8 @@ export type RepairAction =
       swaps: VolumeSwap[];
       /** For `swap-volumes`: the replica count that the plan saw. */
       replicas?: number;
+      /** For `swap-volumes`: the replica count that it sets, so that only restored replicas start. */
+      scaleTo?: number;
       /** For `swap-volumes`: the longest grace period of a pod with a preStop hook. Default: the pod's own. */
       graceLimitSeconds?: number;
     }

@@ -10,6 +10,7 @@ export const REPAIR_RISKS = {
   HostPathDataLeft: { isLoss: true },
   MajorityRemoved: { isLoss: true },
   EmptyReplica: { isLoss: false },
+  EmptyStart: { isLoss: false },
   UnpacedRollout: { isLoss: false },
   PendingRevision: { isLoss: false },
   FieldManaged: { isLoss: false },

@@ -1,11 +1,20 @@
 import { BackupStatus } from './backup';
 import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
-import { CopyLocation } from './protection';
+import { CopyLocation, ProtectionSchedule } from './protection';
+import {
+  RetainedSetsView,
+  RetainedSnapshot,
+  SnapshotContentFacts,
+} from './retainedSnapshots';
 import { SnapshotCopyView } from './snapshotCopy';
 
 export interface VolumeSnapshotFacts extends ObjectFacts {
-  /** The PVC that it was taken from. Absent for a pre-provisioned snapshot. */
+  /** The PVC that it was taken from. An import only states it, or has none. */
   claim?: string;
+  /** Set for an import, which is a pre-provisioned snapshot: the name of its VolumeSnapshotContent. */
+  importedFrom?: string;
+  /** Only for an import that is bound: what that content says. */
+  content?: Pick<SnapshotContentFacts, 'driver' | 'isRetained'>;
   className?: string;
   isReady: boolean;
   takenAt?: string;
@@ -72,6 +81,7 @@ export interface SnapshotScheduleInputs {
   unsupported?: string;
   /** The most sets that the tiers of retention keep. */
   maxSets?: number;
+  timing?: ProtectionSchedule;
 }
 
 /** The VolumeSnapshots of an app's PVCs. */
@@ -87,6 +97,8 @@ export interface SnapshotInputs {
   unreadable?: string;
   /** The UIDs of the snapshots and replaced PVCs that an earlier app of this name and owner left. */
   inherited?: string[];
+  /** What an earlier app of this name retained, and is not imported yet, newest first. Absent if there is none that the app's owners may see. */
+  retained?: RetainedSnapshot[];
   /** The VolumeSnapshot that a request names, if it is not among `items`. Set only for plans. */
   requested?: VolumeSnapshotFacts;
   /** The PVCs of the app's copy. */
@@ -113,8 +125,12 @@ export interface SnapshotView {
   deletionPolicy?: string;
   /** Set if it is from an earlier app of the same name, and not known to have the same owner. */
   isForeign?: true;
+  /** Set if it was imported from a VolumeSnapshotContent. */
+  isImported?: true;
   /** Set if it was taken after a loss that is still open, so that its restore does not end that loss. */
   isAfterLoss?: true;
+  /** Set if it has data that a later restore has replaced. */
+  isSuperseded?: true;
 }
 
 /** @public */
@@ -131,6 +147,8 @@ export interface SnapshotsView {
   notRestored?: string;
   /** The pod that `copy-snapshot` created, until its PVCs are gone. */
   copy?: SnapshotCopyView;
+  /** The newest retained sets of an earlier app of this name that are not imported yet. */
+  retained?: RetainedSetsView;
 }
 
 /** The replacement of one PVC's volume. @public */
@@ -154,8 +172,10 @@ export interface VolumeSwap {
   /** The PersistentVolume that is replaced, and its reclaim policy. Empty if there is none to keep. */
   volume: string;
   policy: string;
-  /** The PVC that holds the incoming volume until the swap. */
+  /** The PVC that holds the incoming volume until the swap. Empty if the volume is only set aside. */
   source: string;
+  /** The labels that an existing `source` gets back in a rollback. */
+  sourceLabels?: Record<string, string>;
   /** The manifest that creates `source` from a snapshot. Absent if it exists. */
   staging?: object;
   /** The pod that places and mounts the new volumes of a replica. Set on its first swap. */
@@ -204,6 +224,10 @@ export const SNAPSHOT_KEYS = {
   unhealthy: 'stateful-apps.io/app-unhealthy',
   stopped: 'stateful-apps.io/app-stopped',
   claim: 'stateful-apps.io/claim',
+  /** The annotations of an import, which has no source PVC and may lack its original status. */
+  sourceClaim: 'stateful-apps.io/source-claim',
+  takenAt: 'stateful-apps.io/taken-at',
+  restoreSize: 'stateful-apps.io/restore-size',
   /** The annotations of the VolumeSnapshots that a schedule takes. */
   trigger: 'stateful-apps.io/trigger',
   installation: 'stateful-apps.io/installation',
@@ -211,6 +235,8 @@ export const SNAPSHOT_KEYS = {
   setSize: 'stateful-apps.io/snapshot-set-size',
   /** The label of a restored or replaced PVC that lacks the data from before a loss. Its value is that time, in Unix seconds. */
   lostAt: 'stateful-apps.io/data-lost-at',
+  /** The label of each PVC that a restore has filled or set aside. Its value is a `RestoreMark`. */
+  restore: 'stateful-apps.io/last-restore',
   /** The label that marks a staging pod. */
   staging: 'stateful-apps.io/staging',
   /** Tells a provisioner where the first pod will run. The scheduler usually sets it. */

@@ -59,6 +59,12 @@ export interface ClaimView {
   createdAt?: string;
   /** For a volume that a restore has replaced, the set whose restore brings it back. */
   replacedIn?: string;
+  /** With `replacedIn`: `undo` if it has the restored data, which an undo replaced. Default: `restore`. */
+  replacedBy?: 'restore' | 'undo';
+  /** With `replacedIn`: set if that restore replaced the data of all replicas. */
+  isOfAllReplicas?: true;
+  /** With `replacedIn`: set if it lacks the data from before a loss, so that its restore reopens that loss. */
+  isAfterLoss?: true;
 }
 
 /**

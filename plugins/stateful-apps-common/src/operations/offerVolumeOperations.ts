@@ -38,11 +38,19 @@ function expansions({ identities }: AppView): RepairRequest[] {
   }));
 }
 
-/** Each set is offered once per replica, and once for all unless it covers exactly one. */
-function restores(snapshot: string, ordinals: number[]): RepairRequest[] {
+/**
+ * Each set is offered once per replica, and once for all unless it covers exactly one.
+ *
+ * @param isForAll - Whether even the set of one replica is the data of the others.
+ */
+function restores(
+  snapshot: string,
+  ordinals: number[],
+  isForAll: boolean,
+): RepairRequest[] {
   const all = { repair: 'restore-volumes', snapshot } as const;
   const each = ordinals.map(ordinal => ({ ...all, ordinal }));
-  return ordinals.length === 1 ? each : [...each, all];
+  return ordinals.length === 1 && !isForAll ? each : [...each, all];
 }
 
 function snapshotOperations({
@@ -69,7 +77,13 @@ function snapshotOperations({
     for (const ordinal of kind === 'consul' ? [] : covered)
       offers.push({ repair: 'copy-snapshot', snapshot, ordinal });
     if (covered.length > 0 && !notRestored)
-      offers.push(...restores(snapshot, covered));
+      offers.push(
+        ...restores(
+          snapshot,
+          covered,
+          ordinals.length > 1 && kind !== 'web' && covered[0] === ordinals[0],
+        ),
+      );
     if (own.some(it => it.set && it.state !== 'deleting'))
       offers.push({ repair: 'delete-snapshot', snapshot });
   }
@@ -84,6 +98,10 @@ function snapshotOperations({
             it.name.endsWith(`-${ordinal}-${snapshot}`),
           ),
         ),
+        ordinals.length > 1 &&
+          leftoverClaims.some(
+            it => it.replacedIn === snapshot && it.isOfAllReplicas,
+          ),
       ),
     );
   }

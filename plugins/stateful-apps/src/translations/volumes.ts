@@ -33,6 +33,8 @@ export const volumesMessages = {
     deleting: 'Being deleted',
     otherTool: 'from another tool',
     afterLoss: 'taken after the loss',
+    imported: 'imported',
+    superseded: 'has the data that a restore replaced',
     foreign: 'from an earlier StatefulSet of this name',
     restore: 'Restore',
     copy: 'Open a copy',
@@ -58,9 +60,30 @@ export const volumesMessages = {
   replaced: {
     title: 'Replaced volumes',
     description:
-      'The data from before each restore. These PVCs use storage until you delete them.',
-    undo: 'Undo restore',
-    undoAll: 'Undo all',
+      'The data from before each restore or undo. These PVCs use storage until you delete them.',
+    restore: {
+      data: 'Has the data from before the restore.',
+      one: 'Undo restore',
+      all: 'Undo all',
+    },
+    undo: {
+      data: 'Has the restored data, as it was before the undo.',
+      one: 'Redo restore',
+      all: 'Redo all',
+    },
+    afterLoss: 'It lacks the data that was lost before.',
+  },
+  retained: {
+    title: 'Retained snapshots',
+    description:
+      'Their VolumeSnapshots are gone, but the storage still has the data. Import a set to restore it. The import requires RBAC permission to create VolumeSnapshotContents, and is safe to repeat.',
+    set: 'Set',
+    claims: 'PVCs',
+    show: 'Show import',
+    hide: 'Hide import',
+    command: 'Import the set {{set}}',
+    omitted:
+      'Older sets that are not listed: {{total}}. See them with kubectl get volumesnapshotcontent.',
   },
   deleted: {
     title: 'PVCs and snapshots of deleted StatefulSets',
@@ -69,6 +92,7 @@ export const volumesMessages = {
     hide: 'Hide how to delete them',
     command: 'Delete the PVCs and their data',
     snapshots: 'Snapshots of {{app}}',
+    contentsCommand: 'Delete the VolumeSnapshotContents',
     snapshotsCommand: 'Delete the snapshots and their data',
     restore:
       'To restore a snapshot, create the app again with the same name and owner, and open its Volumes sub-tab. With 0 replicas, it does not start empty first.',

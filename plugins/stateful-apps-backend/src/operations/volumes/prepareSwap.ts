@@ -38,9 +38,10 @@ export const reserveVolumes: ActionHandler<'reserve-volumes'> = async (
   context,
 ) => {
   for (const swap of swaps) {
-    const { volume } = incomingOf(context, swap)!;
     await keepTrying(context, async () => {
       if (swap.volume) await retain(context, swap.volume);
+      if (!swap.source) return;
+      const { volume } = incomingOf(context, swap)!;
       // A PVC without a volume would bind at once, so its turn comes after the point of no return.
       await (swap.claimUid ? handOver(context, swap) : retain(context, volume));
     });

@@ -43,6 +43,7 @@ async function approve(damage = () => {}, repair = 'restore-volumes') {
   rig.gateway = cluster;
   const request = { repair, snapshot: 'first' };
   const plan = planRepair(inputs, request);
+  expect(plan.guards.filter(it => it.outcome !== 'pass')).toEqual([]);
   // The in-memory cluster starts no pods to wait for.
   plan.steps = plan.steps.filter(it => it.action.type !== 'await');
   ({ id } = await rig.journal.add(approvedRun(inputs, { plan, request })));
@@ -105,8 +106,21 @@ function refuse(method, matches) {
   };
 }
 
+/** The set lacks the second replica, which copies the first. */
+function addSecondSinceSet() {
+  inputs.snapshots.items = inputs.snapshots.items.filter(
+    it => it.claim !== 'www-web-1',
+  );
+  inputs.statefulSet.workload = { replication: 'primary' };
+}
+
 describe.each([
   ['bound', () => {}, RESTORED],
+  [
+    'not in the set',
+    addSecondSinceSet,
+    [...RESTORED.slice(0, 2), 'www-web-1-replaced current'],
+  ],
   ['missing', loseSecondAtZero, WITHOUT_SECOND],
   [
     'lost',

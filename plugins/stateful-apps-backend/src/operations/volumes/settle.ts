@@ -85,8 +85,9 @@ async function revert(context: ActionContext, swap: VolumeSwap): Promise<void> {
   await setFinalizer(context, swap, false);
   const incoming = incomingOf(context, swap);
   if (!staging) {
-    if (incoming)
-      await rebind(context, incoming, { ...swap.keptMetadata, name });
+    const { labels, annotations } = swap.keptMetadata ?? {};
+    const metadata = { name, labels: swap.sourceLabels ?? labels, annotations };
+    if (incoming) await rebind(context, incoming, metadata);
     return;
   }
   if (!(await removeStagingPod(context, swap)))
@@ -123,7 +124,7 @@ async function wakeController(context: ActionContext): Promise<void> {
 }
 
 /** `deleted` means that something else deleted the PVC, which did not get the incoming volume. */
-type Outcome = 'swapped' | 'reverted' | 'deleted';
+type Outcome = 'swapped' | 'set-aside' | 'reverted' | 'deleted';
 
 async function settle(
   context: ActionContext,
@@ -131,6 +132,7 @@ async function settle(
 ): Promise<Outcome> {
   const { volume, claim, claimUid, policy } = swap;
   const old = await oldClaim(context, swap);
+  if (!swap.source && !old) return 'set-aside';
   const incoming =
     !old &&
     (claimUid || isForwardOnly(context.run)) &&
@@ -187,7 +189,9 @@ export const settleVolumes: ActionHandler<'settle-volumes'> = async (
   const swapped = swaps.filter(it => outcomes.get(it) === 'swapped');
   if (swapped.length > 0)
     await keepTrying(context, () => wakeController(context));
-  const kept = swapped.filter(it => it.volume);
+  const kept = swaps.filter(
+    it => it.volume && ['swapped', 'set-aside'].includes(outcomes.get(it)!),
+  );
   await forEachSwap(context, kept, it =>
     rebind(context, it, { ...it.keptMetadata, name: it.kept }),
   );

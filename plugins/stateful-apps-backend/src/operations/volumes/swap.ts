@@ -9,7 +9,7 @@ import {
   SNAPSHOT_KEYS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { finalizersPatch } from '@stateful-apps/engine/operations';
+import { finalizersPatch, patchOf } from '@stateful-apps/engine/operations';
 import { describeStopping } from '@stateful-apps/engine/status';
 import { isoTime } from '../../lib/clock';
 import { PodObject } from '../../pods/podObject';
@@ -70,7 +70,7 @@ async function isPrepared(
     return false;
   try {
     const volumes = await Promise.all(
-      [swap.volume, incomingOf(context, swap)!.volume]
+      [swap.volume, swap.source && incomingOf(context, swap)!.volume]
         .filter(Boolean)
         .map(name => readVolume(context, name)),
     );
@@ -155,7 +155,7 @@ async function isUntouched(
 
 /** Deletes the old PVCs and their pods. With several PVCs, a finalizer keeps any pod from starting until all have stopped. */
 export const swapVolumes: ActionHandler<'swap-volumes'> = async (
-  { swaps, graceLimitSeconds },
+  { swaps, graceLimitSeconds, scaleTo },
   context,
 ) => {
   const untouched = await Promise.all(
@@ -173,6 +173,13 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
       : new Error(why);
   }
   await keepTrying(context, async () => {
+    if (scaleTo && left.length > 0)
+      await sendPatch(
+        context,
+        patchOf('statefulsets', context.run.ref.name, {
+          spec: { replicas: scaleTo },
+        }),
+      );
     for (const swap of handOverOrder(swaps).first)
       await handOver(context, swap);
     for (const swap of needsFinalizer(swaps) ? left : [])

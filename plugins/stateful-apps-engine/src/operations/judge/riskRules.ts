@@ -51,6 +51,11 @@ export const RISK_RULES: Record<RepairRiskCode, RiskRule> = {
     meaning: 'Adds a replica without the data behind a Service',
     remedy: "Set up the app's replication.",
   },
+  EmptyStart: {
+    meaning:
+      'Scales up from 0 and starts a replica empty, although a snapshot or a restored replica has the data',
+    remedy: 'Restore first, or start only the restored replicas.',
+  },
   ShardRemoved: {
     meaning: 'Removes a replica that may have the only copy of a shard',
     remedy:

@@ -6,9 +6,11 @@ import {
   namedClaims,
   ordinalOfClaim,
   parseAsideClaim,
+  RecordedRestore,
   StatefulSetFacts,
 } from '../../common';
 import { findSource, mayBeTracked } from '../source/findSource';
+import { knownRestores } from './restores';
 import { replicaOfClaim } from './snapshots';
 
 /** A name that returns later than this belongs to a new app. */
@@ -36,6 +38,8 @@ export interface ClaimRecord {
   /** The source that a label suggests. Argo CD may first mark an app when it recreates it. */
   possibleSource?: string;
   claims: RecordedClaim[];
+  /** A restored PVC can be lost together with its label. */
+  restores?: RecordedRestore[];
   /** When the StatefulSet was first found missing. */
   goneAt?: string;
 }
@@ -130,6 +134,7 @@ export function nextClaimRecord(
 ): ClaimRecord | undefined {
   const { statefulSet: set, claims } = inputs;
   const present = new Set(claims.map(it => it.name));
+  const restores = knownRestores({ claims, restores: before?.restores });
   const known = new Map(
     (before ? inheritedClaims(before, set) : [])
       .filter(it => present.has(it.name) || !isScaledAway(inputs, it))
@@ -164,6 +169,7 @@ export function nextClaimRecord(
     source: sourceKey(set),
     ...(instance ? { possibleSource: `Argo CD ${instance}` } : {}),
     claims: [...known.values()],
+    ...(restores.length > 0 && { restores }),
   };
 }
 

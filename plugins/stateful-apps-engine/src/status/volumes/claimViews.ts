@@ -3,11 +3,13 @@ import {
   ClaimView,
   namedClaims,
   parseAsideClaim,
+  SNAPSHOT_KEYS,
 } from '../../common';
 import { AssessContext } from '../context';
 import { explainClaim } from './explainClaim';
 import { explainResize } from './explainResize';
 import { pinnedNodes } from './nodeAffinity';
+import { restoreMarkOf } from './restores';
 
 export function claimView(
   context: AssessContext,
@@ -59,9 +61,16 @@ function usedClaims(context: AssessContext): Set<string> {
   return used;
 }
 
-function replacement({ name }: ClaimFacts): Pick<ClaimView, 'replacedIn'> {
-  const set = parseAsideClaim(name)?.set;
-  return set?.startsWith('replaced-') ? { replacedIn: set } : {};
+function replacement(claim: ClaimFacts): Partial<ClaimView> {
+  const set = parseAsideClaim(claim.name)?.set;
+  if (!set?.startsWith('replaced-')) return {};
+  const { isUndo, isWhole } = restoreMarkOf(claim) ?? {};
+  return {
+    replacedIn: set,
+    ...(isUndo && { replacedBy: 'undo' }),
+    ...(isWhole && { isOfAllReplicas: true }),
+    ...(SNAPSHOT_KEYS.lostAt in claim.labels && { isAfterLoss: true }),
+  };
 }
 
 /** PVCs that no pod or replica uses: those of scaled-away ordinals, and those that a restore set aside. */

@@ -7,7 +7,7 @@ import {
 } from '../../common';
 import { evidence } from '../checks/check';
 import { AssessContext } from '../context';
-import { appearsToVote } from '../workload';
+import { appearsToReplicate } from './copies';
 import { Loss, mayBeCopied } from './findLosses';
 import { restoreRequest } from './lostData';
 import {
@@ -22,21 +22,35 @@ import { snapshotStorage } from './snapshotStorage';
 
 const SHOWN = 4;
 
-/** Each replica gets its own snapshot, because a later set has the empty volumes of earlier losses. */
+const setOf = (context: AssessContext, snapshot: VolumeSnapshotFacts) =>
+  usableSnapshots(context).filter(it => setNameOf(it) === setNameOf(snapshot));
+
+/**
+ * The oldest of these snapshots, because a later set has the empty volumes of earlier
+ * losses. A replica that the newest set lacks copies the others, so it does not count.
+ */
+function firstToRestore(
+  context: AssessContext,
+  saved: readonly VolumeSnapshotFacts[],
+): VolumeSnapshotFacts | undefined {
+  if (saved.length === 0 || !appearsToReplicate(context)) return saved.at(0);
+  const newest = setOf(context, saved.at(-1)!);
+  return saved.find(it => newest.some(({ claim }) => claim === it.claim));
+}
+
+/** Each replica gets its own snapshot, unless they copy each other. */
 function restores(
   context: AssessContext,
   saved: readonly VolumeSnapshotFacts[],
+  first: VolumeSnapshotFacts,
 ): RepairRequest[] {
-  const [oldest] = saved;
-  const together = usableSnapshots(context).filter(
-    it => setNameOf(it) === setNameOf(oldest),
-  );
+  const together = setOf(context, first);
   if (
-    appearsToVote(context.set) ||
+    appearsToReplicate(context) ||
     (together.length === saved.length &&
       together.every(it => saved.includes(it)))
   )
-    return [restoreRequest(context, oldest, true)];
+    return [restoreRequest(context, first, true)];
   const ordinals = saved.map(it => replicaOfClaim(context.set, it.claim ?? ''));
   return saved
     .filter((_, index) => ordinals.indexOf(ordinals[index]) === index)
@@ -49,8 +63,15 @@ function withoutOwnSnapshot(
   context: AssessContext,
   losses: readonly Loss[],
 ): string {
+  const isLost = (it: { claim?: string }) =>
+    losses.some(({ name }) => name === it.claim);
   const found = findForeignSnapshot(context, losses);
-  return found && !whyNeverRestored(context.set)
+  const retained = context.inputs.snapshots?.retained?.find(isLost);
+  const never = whyNeverRestored(context.set);
+  if (never && losses.some(it => it.snapshot)) return `${never}.`;
+  if (retained)
+    return `The retained set ${retained.set} may have the data. Import it on the Volumes sub-tab, and restore it.`;
+  return found && !never
     ? `Snapshot ${setNameOf(found)} may have the data. It is from ${describeForeignOrigin(context.set)} Restoring this one requires the permission stateful-apps.snapshot.download. Otherwise restore the data from your own backup.`
     : 'No snapshot can bring it back here. Restore the data from your own backup.';
 }
@@ -93,7 +114,7 @@ export function describeLosses(
     .filter(it => snapshotStorage(context, it).survives.pvc.answer !== 'no')
     .filter(() => !whyNeverRestored(context.set))
     .reverse();
-  const snapshot = saved.at(0);
+  const snapshot = firstToRestore(context, saved);
   const renamed = losses.flatMap(it => it.recreated?.formerName ?? []);
   const remedy = remedyOf(context, losses, snapshot);
   return {
@@ -129,6 +150,8 @@ export function describeLosses(
       ),
     // A restore would discard the newer data of an app that has copied it back.
     ...(snapshot &&
-      !mayBeCopied(context) && { requests: restores(context, saved) }),
+      !mayBeCopied(context) && {
+        requests: restores(context, saved, snapshot),
+      }),
   };
 }

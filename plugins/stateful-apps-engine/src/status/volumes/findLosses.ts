@@ -18,7 +18,8 @@ import { sharingSiblings } from '../replication/siblings';
 import { followsScaleDown } from './claimRecord';
 import { appearsToReplicate, dataClaims } from './copies';
 import { emptiedAt } from './lostData';
-import { replicaOfClaim, usableSnapshots } from './snapshots';
+import { emptiedByRestoreAt } from './restores';
+import { currentSnapshots, replicaOfClaim, usableSnapshots } from './snapshots';
 
 /** Replicas that were emptied this close together had no time to copy from each other. */
 const RESYNC_MS = 10 * 60_000;
@@ -34,6 +35,7 @@ export interface Loss {
   /** Set if an operation's plan named it. */
   isIntended: boolean;
   claim?: ClaimFacts;
+  /** The newest snapshot of the lost data. */
   snapshot?: VolumeSnapshotFacts;
   /** Set if the PVC took the place of an earlier StatefulSet's, and no pod of this one had another. */
   recreated?: { formerName?: string };
@@ -61,7 +63,7 @@ export function replacements(
 /** Whether an approved operation gave up the data that the replica had at that time. */
 function wasDiscarded(
   { set, inputs }: AssessContext,
-  ordinal: number,
+  { name, seen }: { name: string; seen?: IdentityChange },
   hadDataAt: Array<string | undefined>,
   createdAt: number,
 ): boolean {
@@ -69,11 +71,15 @@ function wasDiscarded(
     0,
     ...hadDataAt.flatMap(at => (at ? Date.parse(at) : [])),
   );
-  return (inputs.discarded ?? []).some(
-    ({ replica, at }) =>
-      replica === `${set.name}-${ordinal}` &&
-      Date.parse(at) >= since &&
-      Date.parse(wholeSeconds(at)) <= createdAt,
+  const replica = `${set.name}-${replicaOfClaim(set, name)}`;
+  const times = (inputs.discarded ?? []).flatMap(it =>
+    it.replica === replica ? it.at : [],
+  );
+  // A restore scales a replica away before it sets its volume aside.
+  const setAsideAt =
+    (!seen || seen.from.wasScaledAway) && emptiedByRestoreAt(inputs, name);
+  return [...times, ...(setAsideAt ? [setAsideAt] : [])].some(
+    at => Date.parse(at) >= since && Date.parse(wholeSeconds(at)) <= createdAt,
   );
 }
 
@@ -85,10 +91,9 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
   const { uid = '' } = claim ?? {};
   const ordinal = replicaOfClaim(set, name);
   const createdAt = Date.parse(lostAt ?? inputs.now);
-  const snapshot = usableSnapshots(context).find(
-    it =>
-      it.claim === name && (!claim || Date.parse(it.takenAt ?? '') < createdAt),
-  );
+  const hasData = (it: VolumeSnapshotFacts) =>
+    it.claim === name && (!claim || Date.parse(it.takenAt ?? '') < createdAt);
+  const snapshot = usableSnapshots(context).find(hasData);
   const changes = replacements(context, ordinal);
   const seen = changes.find(it => it.uids.includes(uid));
   // With `Retain`, something other than the scale-down has deleted the PVC.
@@ -113,9 +118,9 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
     ordinal,
     at: lostAt ?? snapshot?.takenAt ?? inputs.now,
     isExpected: Boolean(isExpected) || remembered === 'expected',
-    isIntended: wasDiscarded(context, ordinal, hadDataAt, createdAt),
+    isIntended: wasDiscarded(context, { name, seen }, hadDataAt, createdAt),
     claim,
-    snapshot,
+    snapshot: snapshot && currentSnapshots(context).find(hasData),
     recreated: seen ? undefined : replaced,
   };
 }
@@ -123,7 +128,8 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
 /** The PVCs that hold the app's data or, at zero, are in its newest snapshots. */
 function dataClaimNames(context: AssessContext): string[] {
   const { set, slots } = context;
-  const snapshots = usableSnapshots(context);
+  const current = currentSnapshots(context);
+  const snapshots = current.length > 0 ? current : usableSnapshots(context);
   const names =
     set.replicas > 0
       ? slots.flatMap(slot =>

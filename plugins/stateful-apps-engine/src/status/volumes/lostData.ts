@@ -12,7 +12,7 @@ import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { appearsToVote } from '../workload';
 import { pinnedNodes } from './nodeAffinity';
-import { usableSnapshots } from './snapshots';
+import { currentSnapshots } from './snapshots';
 
 /** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. */
 export function startedEmpty(
@@ -57,7 +57,7 @@ export function snapshotOfLostData(
   name: string,
 ): VolumeSnapshotFacts | undefined {
   const claim = context.claims.get(name);
-  const own = usableSnapshots(context).filter(it => it.claim === name);
+  const own = currentSnapshots(context).filter(it => it.claim === name);
   if (!claim || isUnavailable(context, name)) return own[0];
   const lostAt = Date.parse(emptiedAt(context, claim) ?? '');
   return own.find(it => Date.parse(it.takenAt ?? '') < lostAt);

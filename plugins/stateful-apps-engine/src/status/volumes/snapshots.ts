@@ -10,10 +10,14 @@ import {
   VolumeSnapshotFacts,
 } from '../../common';
 import { AssessContext } from '../context';
+import { isSuperseded, knownRestores } from './restores';
+import { retainedSetsView } from './importCommands';
 import { snapshotCopyView } from './snapshotCopy';
 
 /** Another tool can keep thousands of single snapshots, and every view carries the list. */
 export const LISTED = 100;
+/** The import of one retained snapshot takes about 1 kB of the view. */
+const RETAINED_LISTED = 9;
 
 /** The replica that a PVC belongs to. One that the pod template names counts as the first replica's. */
 export function replicaOfClaim(set: StatefulSetFacts, name: string): number {
@@ -36,14 +40,16 @@ export function writableNamedClaims(set: StatefulSetFacts): string[] {
   );
 }
 
-/** Whether a snapshot or a replaced volume is from an earlier app of the same name. @internal */
+/** Whether a snapshot or a replaced volume is from an earlier app of the same name. An import always counts as such. @internal */
 export function isOfEarlierApp(
   set: StatefulSetFacts,
   {
     appUid,
     creationTimestamp = '',
-  }: { appUid?: string; creationTimestamp?: string },
+    importedFrom,
+  }: Pick<VolumeSnapshotFacts, 'appUid' | 'creationTimestamp' | 'importedFrom'>,
 ): boolean {
+  if (importedFrom) return true;
   return appUid
     ? appUid !== appUidOf(set)
     : Date.parse(creationTimestamp) < Date.parse(set.creationTimestamp ?? '');
@@ -82,6 +88,14 @@ export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
   return newestFirst(context.inputs.snapshots?.items ?? []).filter(
     it => it.isReady && !it.deletionTimestamp && !isForeign(context, it),
   );
+}
+
+/** The usable snapshots that may be suggested: all but those whose data a restore has replaced. */
+export function currentSnapshots(
+  context: AssessContext,
+): VolumeSnapshotFacts[] {
+  const restores = knownRestores(context.inputs);
+  return usableSnapshots(context).filter(it => !isSuperseded(restores, it));
 }
 
 /** The newest ready snapshot of these PVCs that `usableSnapshots` omits as foreign. */
@@ -134,7 +148,7 @@ export function whyNeverRestored({
     return "Consul is not restored from volume snapshots: a server would forget its votes, or catch up again. Restore one of Consul's backups, or resync one server from its menu.";
   }
   return app.provider?.id === 'etcd' || workload?.image?.name === 'etcd'
-    ? 'etcd is not restored from volume snapshots: one member would crash, and the revision of all would go back, which misleads watchers. Use etcdutl snapshot restore with --bump-revision, or replace one member.'
+    ? 'etcd is not restored from volume snapshots: one member would crash, and the revision of all would go back, which misleads watchers. Restore it by hand with etcdutl: dist-packages/docs/snapshots.md#restore-etcd'
     : undefined;
 }
 
@@ -157,6 +171,12 @@ function snapshotView(
     scheduledSet: facts.scheduledSet,
     deletionPolicy: inputs.snapshots?.classes?.find(it => it.name === className)
       ?.deletionPolicy,
+    ...(facts.importedFrom && {
+      isImported: true,
+      // The class says nothing about a pre-provisioned content.
+      deletionPolicy:
+        facts.content && (facts.content.isRetained ? 'Retain' : 'Delete'),
+    }),
     ...(isForeign(context, facts) && { isForeign: true }),
   };
 }
@@ -185,6 +205,7 @@ export function snapshotsView(
   const isPossible = names === named && missing.includes(undefined);
   const unavailable = unreadable ?? (!isPossible && missing.find(Boolean));
   const sorted = newestFirst(items);
+  const restores = knownRestores(inputs);
   // No set is cut, because its rows offer its restore and its deletion.
   const omitted = new Set(
     sorted.filter(it => !it.set && !it.scheduledSet).slice(LISTED),
@@ -195,11 +216,13 @@ export function snapshotsView(
       .map(it => ({
         ...snapshotView(context, it),
         ...(isAfterLoss(it) && { isAfterLoss: true }),
+        ...(isSuperseded(restores, it) && { isSuperseded: true }),
       })),
     ...(omitted.size > 0 && { omitted: omitted.size }),
     ...(unavailable && { unavailable }),
     newestAt: usableSnapshots(context)[0]?.takenAt,
     notRestored: whyNeverRestored(set),
     copy: snapshotCopyView(context),
+    ...retainedSetsView(inputs.snapshots.retained ?? [], RETAINED_LISTED),
   };
 }

@@ -11,10 +11,12 @@ import { visibleText } from '../../model/text';
 export function ClaimTable(props: {
   label: string;
   claims: ClaimView[];
+  /** Adds a line below each name. */
+  describe?: (claim: ClaimView) => string;
   /** Adds a last column. */
   action?: (claim: ClaimView) => ReactNode;
 }) {
-  const { label, claims, action } = props;
+  const { label, claims, describe, action } = props;
   const tones = useToneStyles();
   const t = useText();
   return (
@@ -35,6 +37,7 @@ export function ClaimTable(props: {
         cells: [
           <>
             {visibleText(claim.name)}
+            {describe && <div>{describe(claim)}</div>}
             {claim.volume && (
               <div className={tones.quiet}>
                 {t('volumes.boundTo', { name: visibleText(claim.volume) })}

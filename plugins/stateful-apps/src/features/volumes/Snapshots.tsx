@@ -14,6 +14,7 @@ import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
+import { RetainedSets } from '../deletedApps/RetainedSets';
 import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 
@@ -21,14 +22,24 @@ const COLUMNS = ['name', 'replica', 'age', 'size', 'state', 'policy'] as const;
 const PAGE_ROWS = 100;
 
 function stateText(
-  { state, error, set, isForeign, isAfterLoss }: SnapshotView,
+  {
+    state,
+    error,
+    set,
+    isForeign,
+    isAfterLoss,
+    isSuperseded,
+    isImported,
+  }: SnapshotView,
   t: Translate,
 ): string {
   return [
     t(`volumes.snapshots.${state}`),
     error && visibleText(error),
     !set && t('volumes.snapshots.otherTool'),
+    isImported && t('volumes.snapshots.imported'),
     isAfterLoss && t('volumes.snapshots.afterLoss'),
+    isSuperseded && t('volumes.snapshots.superseded'),
     isForeign && t('volumes.snapshots.foreign'),
   ]
     .filter(Boolean)
@@ -124,6 +135,7 @@ export function Snapshots({ view }: { view: AppView }) {
           {t('volumes.snapshots.showOlder')}
         </TextButton>
       )}
+      <RetainedSets cluster={view.ref.cluster} sets={view.snapshots.retained} />
       {notRestored && <Typography variant="body2">{notRestored}</Typography>}
       {omitted && (
         <Typography variant="body2">
@@ -144,10 +156,18 @@ export function ReplacedVolumes({ claims }: { claims: ClaimView[] }) {
       <ClaimTable
         label={title}
         claims={claims}
-        action={({ name, replacedIn }) => (
+        describe={({ replacedBy = 'restore', isAfterLoss }) =>
+          `${t(`volumes.replaced.${replacedBy}.data`)} ${isAfterLoss ? t('volumes.replaced.afterLoss') : ''}`.trim()
+        }
+        action={({
+          name,
+          replacedIn,
+          replacedBy = 'restore',
+          isOfAllReplicas,
+        }) => (
           <>
             <OfferButtons
-              label={t('volumes.replaced.undo')}
+              label={t(`volumes.replaced.${replacedBy}.one`)}
               matches={it =>
                 it.repair === 'restore-volumes' &&
                 name.endsWith(`-${it.ordinal}-${it.snapshot}`)
@@ -156,9 +176,10 @@ export function ReplacedVolumes({ claims }: { claims: ClaimView[] }) {
             {claims.find(it => it.replacedIn === replacedIn)?.name === name && (
               <OfferButtons
                 label={t(
-                  claims.filter(it => it.replacedIn === replacedIn).length > 1
-                    ? 'volumes.replaced.undoAll'
-                    : 'volumes.replaced.undo',
+                  isOfAllReplicas ||
+                    claims.filter(it => it.replacedIn === replacedIn).length > 1
+                    ? `volumes.replaced.${replacedBy}.all`
+                    : `volumes.replaced.${replacedBy}.one`,
                 )}
                 matches={it =>
                   it.repair === 'restore-volumes' &&

@@ -65,7 +65,7 @@ describe('volume operations', () => {
     const backend = show('/?tab=volumes', withSnapshots);
     await user.click(
       await screen.findByLabelText(
-        'Open a copy: Restore first of web-1 into a copy',
+        'Open a copy: Open first of web-1 as a copy',
       ),
     );
     await waitFor(() =>

@@ -8,7 +8,7 @@ type Risk = Pick<RepairRisk, 'sentence'> | undefined;
 /** An autoscaler that would change the replica count again. It leaves a count of 0 alone. */
 export function autoscalerRisk(
   { context }: OperationCase,
-  rounds: readonly Round[],
+  rounds: ReadonlyArray<Pick<Round, 'replicas'>>,
 ): Risk {
   const replicas = rounds.find(it => it.replicas !== undefined)?.replicas;
   const { autoscalers } = context.inputs;

@@ -28,6 +28,7 @@ import { nextRevision } from '../prechecks/startBlockers';
 import { createRisk, RiskFinding } from '../riskRules';
 import { isUp, Round, setAtRevision } from '../Round';
 import { downgradeRisk } from './downgrade';
+import { emptyStartRisk } from './emptyStart';
 import { autoscalerRisk, fieldManagerRisk } from './fieldOwners';
 import { hostPathRisk } from './hostPathRisk';
 import { majorityRisk, voterRisk } from './majorityRisk';
@@ -207,6 +208,7 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
   MajorityRemoved: majorityRisk,
   VoterNotRemoved: voterRisk,
   EmptyReplica: emptyReplica,
+  EmptyStart: emptyStartRisk,
   UnpacedRollout: unpacedRollout,
   PendingRevision: pendingRevision,
   FieldManaged: fieldManagerRisk,

@@ -9,7 +9,7 @@ import {
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { isRemovalTaint } from '../../../status/placement/nodeDrain';
-import { usableSnapshots } from '../../../status/volumes/snapshots';
+import { currentSnapshots } from '../../../status/volumes/snapshots';
 import { volumeViews } from '../../../status/volumes/volumeViews';
 import { gatherRepairFacts } from '../../facts/gatherRepairFacts';
 import { createOperationCase } from '../../facts/OperationCase';
@@ -212,7 +212,7 @@ const SETS_TRIED = 3;
 function planSnapshotRecovery(inputs: AppInputs): RecoveryPlan[] {
   // Which other pods mount a PVC is known only at the time of the restore.
   const subject = createOperationCase({ ...inputs, claimUsers: [] });
-  const usable = usableSnapshots(subject.context);
+  const usable = currentSnapshots(subject.context);
   const names = [...new Set(usable.map(setNameOf))].slice(0, SETS_TRIED);
   const results = names.map(snapshot =>
     planRestoreVolumes(subject, { snapshot }),

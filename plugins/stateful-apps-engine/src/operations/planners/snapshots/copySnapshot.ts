@@ -144,7 +144,7 @@ function planCopySnapshot(
   if (existing)
     return {
       ...refuse(
-        `${set.name} has a copy already, of ${existing.snapshot}. Remove it with delete-copy first.`,
+        `${set.name} has a copy already, of ${existing.snapshot}. Delete the copy first.`,
       ),
       next: [{ repair: 'delete-copy' }],
     };

@@ -177,10 +177,11 @@ describe('a set that does not match the replicas', () => {
   );
 
   it('names what it lacks', () => {
+    use({ claims: { data: '/data', wal: '/wal' } });
     app.snapshots.items.pop();
     expect(risk('PartialRestore')).toMatchObject({
       isRequired: true,
-      sentence: expect.stringContaining('no snapshot of PVC data-db-2'),
+      sentence: expect.stringContaining('no snapshot of PVC wal-db-2'),
     });
   });
 
@@ -202,8 +203,8 @@ describe('a set that does not match the replicas', () => {
       });
       for (const more of [{ snapshot: 'part' }, { ordinal: 1 }])
         expect(swaps(refusal(more).next[0])).toHaveLength(3);
-      app.snapshots.items.splice(2, 1);
-      app.claims.pop();
+      app.snapshots.items.splice(1, 1);
+      app.claims.splice(1, 1);
       expect(refusal().command).toContain('data-db-0-first-copy');
     },
   );

@@ -1,7 +1,16 @@
 import { VolumeSwap } from '../../../common';
 import { AssessContext } from '../../../status/context';
+import {
+  isSameRestore,
+  knownRestores,
+  restoreLabel,
+  RestoreMark,
+  restoreMarkOf,
+  unixSeconds,
+} from '../../../status/volumes/restores';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { placeVolumes } from './placeVolumes';
+import { ReplicaClaim } from './replicaClaims';
 import { RestoreScope } from './restoreScope';
 import {
   claimMetadataOf,
@@ -20,20 +29,35 @@ function restoreId(targets: readonly RestoreTarget[]): string {
   return `v${uid.replace(/[^0-9a-z]/g, '').slice(0, 6)}`;
 }
 
-function swapOf(
+function markOf(
+  { inputs }: AssessContext,
+  { targets, isWhole }: RestoreScope,
+): RestoreMark {
+  const restores = knownRestores(inputs);
+  const { aside } = targets[0].source;
+  const undone = aside && restoreMarkOf(aside);
+  // A replaced volume has the data from just before its restore.
+  const replacedAt = restores.find(it => isSameRestore(it, undone))?.at;
+  return {
+    sequence: Math.max(0, ...restores.map(it => it.sequence)) + 1,
+    dataAt: replacedAt
+      ? replacedAt - 1
+      : Math.max(...targets.map(it => unixSeconds(it.source.takenAt))),
+    isWhole,
+    isUndo: aside && !undone?.isUndo,
+  };
+}
+
+/** Takes a PVC's volume from its replica, and keeps it under another name. */
+function setAside(
   context: AssessContext,
-  target: RestoreTarget,
+  target: ReplicaClaim,
   id: string,
+  mark: RestoreMark,
 ): VolumeSwap {
   const { inputs, slots, nodes, persistentVolumes } = context;
   const { name, slot, claim, template } = target;
-  const known = template ? claim : lastKnownClaim(target);
-  const like = claimMetadataOf(context, target);
   const volume = (claim?.phase === 'Bound' && claim.volumeName) || '';
-  const {
-    reclaimPolicy = 'Retain',
-    volumeAttributesClassName: attributesClass,
-  } = persistentVolumes.get(volume) ?? {};
   const claimUid =
     claim?.volumeName || claim?.phase === 'Lost' ? claim.uid : '';
   const users = template ? [slot] : slots;
@@ -41,36 +65,65 @@ function swapOf(
   const lost = scheduled.filter(
     it => nodes.get(it.nodeName!)?.ready !== 'True',
   );
+  const labels = {
+    ...lossLabel(context, { claim: name, takenAt: inputs.now }),
+    ...restoreLabel(mark),
+  };
   return {
     pod: slot.name,
     claim: name,
     claimUid,
-    labels: { ...like.labels, ...lossLabel(context, target.source) },
+    labels: {},
     volume,
-    policy: reclaimPolicy,
-    source: target.source.aside?.name ?? `${name}-staged-${id}`,
+    policy: persistentVolumes.get(volume)?.reclaimPolicy ?? 'Retain',
+    source: '',
     kept: `${name}-replaced-${id}`,
     ...(lost.length > 0 && { lostPodUids: lost.map(it => it.uid) }),
     ...(!claimUid && { stalePodUids: scheduled.map(it => it.uid) }),
+    keptMetadata: ownMetadata(inputs, 'kept', {
+      like: claimMetadataOf(context, target),
+      own: { labels },
+    }),
+  };
+}
+
+function swapOf(
+  context: AssessContext,
+  target: RestoreTarget,
+  id: string,
+  mark: RestoreMark,
+): VolumeSwap {
+  const { name, claim, template, source } = target;
+  const known = template ? claim : lastKnownClaim(target);
+  const like = claimMetadataOf(context, target);
+  const swap = setAside(context, target, id, mark);
+  const attributesClass = context.persistentVolumes.get(
+    swap.volume,
+  )?.volumeAttributesClassName;
+  return {
+    ...swap,
+    labels: {
+      ...like.labels,
+      ...lossLabel(context, source),
+      ...restoreLabel(mark),
+    },
+    source: source.aside?.name ?? `${name}-staged-${id}`,
+    ...(source.aside && { sourceLabels: source.aside.labels }),
     ...(template &&
       attributesClass !== template.volumeAttributesClassName && {
         attributesClass,
       }),
     ...(!template && {
-      sharedBy: users.map(it => it.name),
+      sharedBy: context.slots.map(it => it.name),
       manifest: {
         annotations: {
           ...like.annotations,
-          ...(known !== target.source.aside && known?.ownerAnnotations),
+          ...(known !== source.aside && known?.ownerAnnotations),
         },
         size: known?.requestedBytes
           ? exactSize(known.requestedBytes)
           : undefined,
       },
-    }),
-    keptMetadata: ownMetadata(inputs, 'kept', {
-      like,
-      own: { labels: lossLabel(context, { claim: name, takenAt: inputs.now }) },
     }),
   };
 }
@@ -78,11 +131,27 @@ function swapOf(
 /** One swap per PVC, with the objects that bring in its new volume. */
 export function planSwaps(
   context: AssessContext,
-  { targets, replicas }: RestoreScope,
+  scope: RestoreScope,
 ): VolumeSwap[] {
-  const id = restoreId(targets);
-  const swaps = targets.map(it => swapOf(context, it, id));
-  if (targets[0].source.aside) return swaps;
+  const id = restoreId(scope.targets);
+  const mark = markOf(context, scope);
+  const swaps = scope.targets.map(it => swapOf(context, it, id, mark));
+  return [
+    ...(scope.targets[0].source.aside
+      ? swaps
+      : withStaging(context, scope, swaps, id)),
+    ...scope.emptied.map(it =>
+      setAside(context, it, id, { ...mark, isEmptied: true }),
+    ),
+  ];
+}
+
+function withStaging(
+  context: AssessContext,
+  { targets, replicas }: RestoreScope,
+  swaps: VolumeSwap[],
+  id: string,
+): VolumeSwap[] {
   const places = placeVolumes(context, targets, replicas);
   const moving = targets.flatMap(({ slot }) =>
     slot.pod?.nodeName && slot.pod.nodeName === places.get(slot.ordinal)!.home

@@ -4,18 +4,23 @@ import {
   listFirst,
   listNames,
   namedClaims,
-  setNameOf,
 } from '../../../common';
 import { AssessContext, IdentitySlot } from '../../../status/context';
 import { identityAt } from '../../../status/contextQueries';
+import { mayReplicate } from '../../../status/replication/description';
+import { restoreMarkOf } from '../../../status/volumes/restores';
 import {
   replicaOfClaim,
   snapshotClassFor,
-  usableSnapshots,
 } from '../../../status/volumes/snapshots';
 import { appearsToVote } from '../../../status/workload';
 import { OperationCase } from '../../facts/OperationCase';
 import { mountedGuard, storageGuard } from '../shared/claimGuards';
+import {
+  claimsOfOthers,
+  copiesAllData,
+  findCompleteSet,
+} from './otherReplicas';
 import {
   knownSnapshots,
   ReplicaClaim,
@@ -39,7 +44,15 @@ export interface RestoreScope {
   targets: RestoreTarget[];
   /** The replicas that the app has or, at zero, is known to have had. */
   replicas: IdentitySlot[];
-  /** The PVCs of those replicas that are not restored. */
+  /** Whether the restored data becomes the data of all replicas, because they may copy each other. */
+  isWhole: boolean;
+  /** The replicas that a set for all of them lacks, above its highest one. They start empty. */
+  extras: IdentitySlot[];
+  /** The replicas that it lacks below its highest one. */
+  gaps: IdentitySlot[];
+  /** The PVCs that are set aside without a successor. */
+  emptied: ReplicaClaim[];
+  /** The PVCs of those replicas that stay as they are. */
   untouched: ReplicaClaim[];
   /** Those of them that the request covers, but the set has no snapshot of. */
   lacking: ReplicaClaim[];
@@ -101,6 +114,27 @@ function matchSources(
   return { targets, unused };
 }
 
+/** What the restore means for the replicas that it has no source for. */
+function otherReplicas(
+  context: AssessContext,
+  { targets, replicas }: Pick<RestoreScope, 'targets' | 'replicas'>,
+  isForAll: boolean,
+): Pick<RestoreScope, 'isWhole' | 'extras' | 'gaps' | 'emptied'> {
+  const restored = targets.flatMap(it => (it.template ? it.slot.ordinal : []));
+  const mayCopy = restored.length > 0 && mayReplicate(context);
+  const absent = replicas.filter(it => !restored.includes(it.ordinal));
+  const lacking = mayCopy && isForAll ? absent : [];
+  const extras = lacking.filter(it => it.ordinal > Math.max(...restored));
+  const isWhole = mayCopy && absent.length === extras.length;
+  return {
+    isWhole,
+    extras: isWhole ? extras : [],
+    // A restore keeps no volume for a PVC that had none, which must not rule out its undo.
+    gaps: isWhole || targets[0].source.aside ? [] : lacking,
+    emptied: isWhole ? claimsOfOthers(context, restored) : [],
+  };
+}
+
 /** Pairs each snapshot of the request with its PVC, whether or not that PVC exists. */
 export function restoreScope(
   subject: OperationCase,
@@ -119,20 +153,28 @@ export function restoreScope(
   const ordinals = [
     ...new Set(sources.map(it => replicaOfClaim(set, it.claim))),
   ].sort((a, b) => a - b);
-  // An undo covers exactly what its restore replaced.
-  const isExact = single || sources[0].aside;
-  const {
-    ordinal = isExact && ordinals.length === 1 ? ordinals[0] : undefined,
-  } = request;
+  // An undo covers what its restore replaced.
+  const { aside } = sources[0];
+  const isExact = single || aside;
+  const isOfOne =
+    isExact &&
+    ordinals.length === 1 &&
+    (single || !restoreMarkOf(aside!)?.isWhole);
+  const { ordinal = isOfOne ? ordinals[0] : undefined } = request;
   if (ordinal !== undefined && !ordinals.includes(ordinal))
     return refuse(
       `${name} has the data of ${listNames(ordinals.map(it => `${set.name}-${it}`))}. You cannot restore it on another replica.`,
     );
 
   const replicas = knownReplicas(context, sources);
+  // A scaled-away replica that may have data of its own gets its volume back too.
+  const returning = aside && !copiesAllData(context) ? ordinals : [];
+  const covered = new Set([...replicas.map(it => it.ordinal), ...returning]);
   const chosen = replicaClaims(
     context,
-    ordinal === undefined ? replicas : [identityAt(context, ordinal)],
+    (ordinal === undefined ? [...covered] : [ordinal]).map(it =>
+      identityAt(context, it),
+    ),
   );
   const unknown = chosen
     .map(it =>
@@ -152,8 +194,14 @@ export function restoreScope(
     isOneOfMany,
   });
   if (targets.length === 0) return refuse(unused.join(' '));
+  const others = otherReplicas(
+    context,
+    { targets, replicas },
+    ordinal === undefined,
+  );
   const untouched = replicaClaims(context, replicas).filter(
     it =>
+      !others.extras.includes(it.slot) &&
       !targets.some(target => target.name === it.name) &&
       (it.template ||
         sources.some(({ claim }) => claim === it.name) ||
@@ -165,6 +213,7 @@ export function restoreScope(
   return {
     targets: targets.sort((a, b) => a.slot.ordinal - b.slot.ordinal),
     replicas,
+    ...others,
     untouched,
     lacking: untouched.filter(
       it =>
@@ -186,22 +235,7 @@ export function incompleteQuorumGuard(
 ): GuardResult | undefined {
   if (!isQuorum || !untouched.some(it => it.template)) return undefined;
   const { context } = subject;
-  const sources = restoreSources(context).filter(
-    it => it.aside || it.snapshot?.isReady,
-  );
-  const needed = replicaClaims(context, replicas).filter(it => it.template);
-  const complete = [
-    ...new Set([
-      targets[0].source.set,
-      ...usableSnapshots(context).map(setNameOf),
-    ]),
-  ].find(
-    name =>
-      name &&
-      needed.every(claim =>
-        sources.some(it => it.set === name && it.claim === claim.name),
-      ),
-  );
+  const complete = findCompleteSet(context, { targets, replicas });
   const pods = listFirst([...new Set(targets.map(it => it.slot.name))]);
   const sentence = [
     lacking.length > 0 &&
@@ -210,9 +244,6 @@ export function incompleteQuorumGuard(
     complete
       ? `Restore all replicas from the set ${complete}, or resync the member with the app's own tools.`
       : "No set has all replicas. Mount the saved data on a separate PVC, and recover from its files with the app's own tools.",
-    context.set.replicas === 0 &&
-      lacking.some(it => it.claim) &&
-      'If the app no longer has those replicas, remove their PVCs with delete-claim instead.',
   ]
     .filter(Boolean)
     .join(' ');

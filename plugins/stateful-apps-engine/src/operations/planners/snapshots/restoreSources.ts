@@ -82,7 +82,7 @@ export function noSuchSnapshot(
       `VolumeSnapshot ${name} ${
         requested.claim
           ? 'was taken of a PVC that the app does not have'
-          : 'is pre-provisioned and names no PVC'
+          : `is pre-provisioned and names no PVC in the annotation ${SNAPSHOT_KEYS.sourceClaim}`
       }, so nothing shows that its data belongs to ${context.set.name}. Restore it into a separate PVC, and copy the files.`,
       shellCommand`kubectl -n ${context.set.namespace} describe volumesnapshot ${name}`,
     );
@@ -103,23 +103,26 @@ export function noSuchSnapshot(
 export function lastKnownClaim({
   claim,
   source,
-}: RestoreTarget): ClaimFacts | undefined {
-  return claim ?? source.snapshot?.savedClaim ?? source.aside;
+}: Partial<RestoreTarget>): ClaimFacts | undefined {
+  return claim ?? source?.snapshot?.savedClaim ?? source?.aside;
 }
 
 /** The labels and annotations of a replica's PVC, over those of its template. */
 export function claimMetadataOf(
   { set }: AssessContext,
-  target: RestoreTarget,
+  target: ReplicaClaim & Partial<RestoreTarget>,
 ): ObjectMetadata {
   const { template, claim, source } = target;
   const known = template ? claim : lastKnownClaim(target);
   const labels =
-    known && known === source.aside
+    known && known === source?.aside
       ? originalLabels(known.labels, set.templateLabels)
       : known?.labels;
-  const { [SNAPSHOT_KEYS.lostAt]: _, ...lasting } =
-    labels ?? (template && set.matchLabels) ?? {};
+  const {
+    [SNAPSHOT_KEYS.lostAt]: _,
+    [SNAPSHOT_KEYS.restore]: __,
+    ...lasting
+  } = labels ?? (template && set.matchLabels) ?? {};
   return {
     labels: { ...template?.labels, ...lasting },
     annotations: {
@@ -172,9 +175,11 @@ function driverOf(
   { claim, source }: RestoreTarget,
 ): string | undefined {
   return (
+    source.snapshot?.content ??
     inputs.snapshots?.classes?.find(
       it => it.name === source.snapshot?.className,
-    ) ?? persistentVolumes.get(claim?.volumeName ?? '')
+    ) ??
+    persistentVolumes.get(claim?.volumeName ?? '')
   )?.driver;
 }
 

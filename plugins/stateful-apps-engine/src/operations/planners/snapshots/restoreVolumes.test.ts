@@ -1,4 +1,5 @@
 import {
+  annotated,
   budget,
   chartApp,
   makeUnready,
@@ -84,12 +85,13 @@ describe('the plan', () => {
     ['CSI driver', () => (app.storageClasses[0].provisioner = 'local')],
     ['not ready to use', () => (app.snapshots.items[1].isReady = false)],
     [
-      'no snapshot of PVC data-db-2',
+      'no snapshot of PVC data-db-1',
       () => {
         use({ env: PEERS });
-        app.snapshots.items.pop();
+        app.snapshots.items.splice(1, 1);
       },
     ],
+    ['db-0, whose newer data', () => app.snapshots.items.shift()],
     ['Rescue the data', () => (app.claims[1].deletionTimestamp = app.now)],
     ['would keep PVC data-db-1', () => (app.claims[1].finalizers = ['a/b'])],
     ['would keep pod db-1', () => (app.pods[1].finalizers = ['a/b'])],
@@ -118,7 +120,10 @@ describe('the plan', () => {
     [
       'PodDisruptionBudget db',
       () => {
-        use({ others: [budget({ maxUnavailable: 1 }, 1)] });
+        use({
+          others: [budget({ maxUnavailable: 1 }, 1)],
+          metadata: annotated('replication', 'independent'),
+        });
         app.snapshots.items.pop();
       },
     ],
@@ -130,7 +135,7 @@ describe('the plan', () => {
           container: { args: ['agent', '-server'] },
         }),
     ],
-    ['--bump-revision', () => use({ image: 'coreos/etcd:v3.6.0' })],
+    ['snapshots.md#restore-etcd', () => use({ image: 'coreos/etcd:v3.6.0' })],
   ])('is refused: %s', (sentence, change) => {
     change();
     expect(refusalOf(restore())).toContain(sentence);

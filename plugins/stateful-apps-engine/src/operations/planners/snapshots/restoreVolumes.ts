@@ -3,11 +3,13 @@ import {
   LossStatement,
   parseAsideClaim,
   podsOfSwap,
+  sizeText,
   VolumeSwap,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { replicationEvidence } from '../../../status/replication/description';
 import { isUnavailable } from '../../../status/volumes/lostData';
+import { restoreMarkOf } from '../../../status/volumes/restores';
 import {
   describeForeignOrigin,
   whyNeverRestored,
@@ -19,13 +21,20 @@ import {
   Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
+import { createRisk } from '../../judge/riskRules';
+import { autoscalerRisk } from '../../judge/risks/fieldOwners';
 import {
   storageGuard,
   unreadGuard,
   whyVolumeDoesNotFit,
 } from '../shared/claimGuards';
-import { awaitHealthyStep } from '../shared/steps';
 import { graceLimitNotes } from './graceLimit';
+import {
+  heldCount,
+  otherReplicasGuard,
+  otherReplicasNotes,
+  startSteps,
+} from './otherReplicas';
 import { planSwaps } from './planSwaps';
 import { terminatingGuard } from './replicaClaims';
 import { restoreRisks } from './restoreRisks';
@@ -87,11 +96,22 @@ function fitsBack(context: AssessContext, target: RestoreTarget): boolean {
   );
 }
 
+/** A replaced volume missed the expansions since. */
+function shrinkingNotes({ targets }: RestoreScope): string[] {
+  return targets.flatMap(({ name, claim, source }) => {
+    const [now, then] = [claim?.actualBytes ?? 0, source.aside?.actualBytes];
+    return then && then < now
+      ? `PVC ${name} goes back from ${sizeText(now)} to ${sizeText(then)}. Expand it again afterwards.`
+      : [];
+  });
+}
+
 function notesOf(
   context: AssessContext,
-  { targets, unused, isQuorum }: RestoreScope,
+  scope: RestoreScope,
   swaps: readonly VolumeSwap[],
 ): string[] {
+  const { targets, unused, isQuorum } = scope;
   const kept = swaps.filter(it => it.volume);
   const note = (names: string[], sentence: (list: string) => string) =>
     names.length > 0 ? [sentence(listFirst([...new Set(names)]))] : [];
@@ -109,6 +129,8 @@ function notesOf(
       list =>
         `The current data is kept on PVC ${list}.${canUndo ? ` ${describeUndo(context, kept)}` : ''}`,
     ),
+    ...otherReplicasNotes(context, scope),
+    ...shrinkingNotes(scope),
     ...graceLimitNotes(context, swaps),
     ...note(
       misfits.map(it => it.name),
@@ -199,6 +221,17 @@ function withoutStuckRollout(subject: OperationCase): OperationCase {
     : subject;
 }
 
+function describeChange(
+  { targets }: RestoreScope,
+  snapshot: string,
+  pods: string[],
+): string {
+  const { takenAt, aside } = targets[0].source;
+  const change = `The data of ${listFirst(pods)} is replaced with that of ${snapshot}${takenAt ? `, from ${takenAt}` : ''}.`;
+  if (!aside) return change;
+  return `${change} This ${restoreMarkOf(aside)?.isUndo ? 'redoes the restore that was undone' : 'undoes the restore'} at that time.`;
+}
+
 /** Replaces volumes in place with those of a snapshot, or with those that an earlier restore replaced. */
 export function planRestoreVolumes(
   subject: OperationCase,
@@ -214,7 +247,8 @@ export function planRestoreVolumes(
   const { targets } = scope;
   const refusal =
     unreadGuard(subject, 'persistentvolumeclaims') ??
-    terminatingGuard(subject, targets) ??
+    terminatingGuard(subject, [...targets, ...scope.emptied]) ??
+    otherReplicasGuard(subject, scope) ??
     incompleteQuorumGuard(subject, scope) ??
     unreadGuard(subject, 'persistentvolumes') ??
     unreadGuard(subject, 'storageclasses');
@@ -224,7 +258,12 @@ export function planRestoreVolumes(
     .find(Boolean);
   if (unusable) return refuse(unusable);
   const swaps = planSwaps(context, scope);
-  const pods = [...new Set(swaps.flatMap(it => [it.pod, ...podsOfSwap(it)]))];
+  const pods = [
+    ...new Set([
+      ...swaps.flatMap(it => (it.source ? [it.pod, ...podsOfSwap(it)] : [])),
+      ...scope.extras.map(it => it.name),
+    ]),
+  ];
   const isPartial = scope.replicas.some(it => !pods.includes(it.name));
   const tied = scope.untouched.find(
     ({ slot, template, claim }) =>
@@ -246,7 +285,8 @@ export function planRestoreVolumes(
       ),
       next: [{ repair: 'delete-claim', claim: taken }],
     };
-  const { takenAt } = targets[0].source;
+  const replicas = heldCount(context, scope);
+  const autoscaled = autoscalerRisk(subject, [{ replicas }]);
   return {
     guards: [
       findSwapBlocker(subject, swaps, targets[0].source.set) ??
@@ -257,8 +297,11 @@ export function planRestoreVolumes(
         ),
       noOtherActorGuard(withoutStuckRollout(subject)),
     ],
-    why: `The data of ${listFirst(pods)} is replaced with that of ${request.snapshot}${takenAt ? `, from ${takenAt}` : ''}.`,
-    risks: restoreRisks(context, scope, swaps),
+    why: describeChange(scope, request.snapshot, pods),
+    risks: [
+      ...restoreRisks(context, scope, swaps),
+      ...(autoscaled ? [createRisk('Autoscaled', autoscaled)] : []),
+    ],
     notes: notesOf(context, scope, swaps),
     loss: lossOf(context, scope, request.snapshot, pods),
     untouched: [
@@ -267,8 +310,8 @@ export function planRestoreVolumes(
       ...(isPartial ? ['all other pods and their PVCs'] : []),
     ],
     steps: () => [
-      ...swapSteps(context, swaps),
-      awaitHealthyStep(subject, { isRestore: true }),
+      ...swapSteps(context, swaps, replicas),
+      ...startSteps(subject, scope),
     ],
   };
 }
@@ -279,7 +322,7 @@ export const restoreVolumesPlanner: Planner<'restore-volumes'> = {
   result: ({ plan }, { snapshot }) => {
     const claims = plan.steps.flatMap(({ action }) =>
       action?.type === 'swap-volumes'
-        ? action.swaps.map(({ claim }) => claim)
+        ? action.swaps.flatMap(it => (it.source ? it.claim : []))
         : [],
     );
     return claims.length > 0

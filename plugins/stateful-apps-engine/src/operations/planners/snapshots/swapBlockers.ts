@@ -145,7 +145,7 @@ export function findSwapBlocker(
     .map(
       it =>
         mountedGuard(subject, [it.claim], podsOfSwap(it)) ??
-        mountedGuard(subject, [it.source]),
+        (it.source ? mountedGuard(subject, [it.source]) : undefined),
     )
     .find(Boolean);
   return mounted?.outcome === 'fail'

@@ -109,7 +109,11 @@ function deletePods(
     : [`${first} --wait=false`, remove(pods)];
 }
 
-function swapStep(context: AssessContext, swaps: VolumeSwap[]): RepairStep {
+function swapStep(
+  context: AssessContext,
+  swaps: VolumeSwap[],
+  scaleTo: number | undefined,
+): RepairStep {
   const { set, slots } = context;
   const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   const claims = swaps.flatMap(it => (it.claimUid ? it.claim : []));
@@ -136,11 +140,15 @@ function swapStep(context: AssessContext, swaps: VolumeSwap[]): RepairStep {
   const finalizers = (change: 'add' | 'remove') =>
     isHeld ? [finalizerCommand(kubectl, claims, change)] : [];
   const state = `-o 'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'`;
-  const checks = swaps.flatMap(({ volume, claimUid }, index) => [
+  const checks = swaps.flatMap(({ volume, claimUid, source }, index) => [
     ...(volume
       ? [`[ "$(kubectl get pv ${quote(volume)} ${state})" = Retain/Bound ]`]
       : []),
-    `[ "$(kubectl get pv ${incoming(index)} ${state})" = Retain/${claimUid ? 'Available' : 'Bound'} ]`,
+    ...(source
+      ? [
+          `[ "$(kubectl get pv ${incoming(index)} ${state})" = Retain/${claimUid ? 'Available' : 'Bound'} ]`,
+        ]
+      : []),
   ]);
   const deleted = [
     ...ifAny(claims, `PVC ${listFirst(claims)}`),
@@ -148,6 +156,7 @@ function swapStep(context: AssessContext, swaps: VolumeSwap[]): RepairStep {
   ];
   return {
     sentence: [
+      ...(scaleTo ? [`Scale ${set.name} to ${scaleTo}.`] : []),
       ...ifAny(vacant, `Reserve the new volume for PVC ${listFirst(vacant)}.`),
       ...ifAny(deleted, `Delete ${deleted.join(' and ')}.`),
       ...ifAny(
@@ -160,6 +169,12 @@ function swapStep(context: AssessContext, swaps: VolumeSwap[]): RepairStep {
     commands: [
       [
         ...checks,
+        ...(scaleTo
+          ? [
+              kubectl +
+                shellCommand` scale statefulset/${set.name} --replicas=${scaleTo}`,
+            ]
+          : []),
         ...handOvers('first'),
         ...finalizers('add'),
         ...ifAny(
@@ -190,23 +205,54 @@ function swapStep(context: AssessContext, swaps: VolumeSwap[]): RepairStep {
       type: 'swap-volumes',
       swaps,
       replicas: set.replicas,
+      ...(scaleTo && { scaleTo }),
       ...(limited.length > 0 && { graceLimitSeconds: GRACE_LIMIT_SECONDS }),
     },
   };
 }
 
-/** Each volume is reserved before its PVC is deleted, because the StatefulSet recreates the PVC at once. */
+/** Gives a replica's PVC its new volume and its metadata. */
+function bindIncoming(
+  context: AssessContext,
+  kubectl: string,
+  swap: VolumeSwap,
+  index: number,
+): string[] {
+  return [
+    createIfMissing(kubectl, restoredMetadata(context.inputs, swap), index),
+    awaitPhase(incoming(index), 'Bound'),
+    kubectl +
+      shellCommand` patch pvc ${swap.claim} -p ${JSON.stringify({
+        metadata: {
+          labels: swap.labels,
+          managedFields: swap.manifest && BINDING_ONLY,
+        },
+        spec: swap.attributesClass && {
+          volumeAttributesClassName: swap.attributesClass,
+        },
+      })}`,
+  ];
+}
+
+/**
+ * Each volume is reserved before its PVC is deleted, because the StatefulSet recreates the PVC at once.
+ *
+ * @param planned - Those without a source come last.
+ */
 export function swapSteps(
   context: AssessContext,
   planned: VolumeSwap[],
+  scaleTo?: number,
 ): RepairStep[] {
   // Only the first step needs the manifests of the pods.
   const swaps = planned.map(({ stagingPod: _, ...swap }) => swap);
+  const withVolume = swaps.filter(it => it.source || it.volume);
   const pods = planned.flatMap(it => it.stagingPod ?? []);
   const podNames = pods.map(it => it.metadata.name);
   const kept = swaps.flatMap(it => (it.volume ? it.kept : []));
   const kubectl = shellCommand`kubectl -n ${context.set.namespace}`;
-  const sources = listFirst(swaps.map(it => it.source));
+  const filled = planned.filter(it => it.source);
+  const sources = listFirst(filled.map(it => it.source));
   return [
     {
       sentence: swaps[0].staging
@@ -226,55 +272,42 @@ export function swapSteps(
                 shellCommand` delete pod ${podNames} --ignore-not-found`,
             ]
           : []),
-        ...swaps.flatMap(({ source }, index) => [
+        ...filled.flatMap(({ source }, index) => [
           `${kubectl} wait pvc ${quote(source)} '--for=jsonpath={.status.phase}=Bound' --timeout=12h`,
           `volume${index}=$(${kubectl} get pvc ${quote(source)} -o 'jsonpath={.spec.volumeName}')`,
           `policy${index}=$(kubectl get pv ${incoming(index)} -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')`,
         ]),
       ],
       expects: 'Each PVC is Bound. Run the next steps in the same shell.',
-      action: { type: 'stage-volumes', swaps: planned },
+      action: { type: 'stage-volumes', swaps: filled },
     },
     {
       sentence:
         "Set the old and the new volumes to Retain, and reserve each new one for its replica's next PVC.",
-      commands: swaps.map((swap, index) =>
+      commands: withVolume.map((swap, index) =>
         [
           patchVolume(
-            `${swap.volume && quote(swap.volume)} ${incoming(index)}`.trim(),
+            `${swap.volume && quote(swap.volume)} ${swap.source && incoming(index)}`.trim(),
             { policy: 'Retain' },
           ),
-          ...(swap.claimUid ? handOver(kubectl, swap, index) : []),
+          ...(swap.claimUid && swap.source
+            ? handOver(kubectl, swap, index)
+            : []),
         ].join(' && '),
       ),
       expects:
         'Each new volume that replaces another is Available. The pods still run on the old ones.',
       action: { type: 'reserve-volumes', swaps },
     },
-    swapStep(context, swaps),
+    swapStep(context, swaps, scaleTo),
     {
       sentence: `Check that each PVC has its new volume, ${
         kept.length > 0 ? `keep the old one as PVC ${listFirst(kept)}, ` : ''
       }and restore the reclaim policies.`,
-      commands: swaps.map((swap, index) =>
+      commands: withVolume.map((swap, index) =>
         [
           ...(swap.volume ? reserve(quote(swap.volume), swap.kept) : []),
-          createIfMissing(
-            kubectl,
-            restoredMetadata(context.inputs, swap),
-            index,
-          ),
-          awaitPhase(incoming(index), 'Bound'),
-          kubectl +
-            shellCommand` patch pvc ${swap.claim} -p ${JSON.stringify({
-              metadata: {
-                labels: swap.labels,
-                managedFields: swap.manifest && BINDING_ONLY,
-              },
-              spec: swap.attributesClass && {
-                volumeAttributesClassName: swap.attributesClass,
-              },
-            })}`,
+          ...(swap.source ? bindIncoming(context, kubectl, swap, index) : []),
           ...(swap.volume
             ? [
                 createCommand(keptClaim(context.inputs, swap)),
@@ -282,7 +315,11 @@ export function swapSteps(
                 patchVolume(quote(swap.volume), { policy: swap.policy }),
               ]
             : []),
-          `kubectl patch pv ${incoming(index)} -p "spec: {persistentVolumeReclaimPolicy: \${policy${index}:?}}"`,
+          ...(swap.source
+            ? [
+                `kubectl patch pv ${incoming(index)} -p "spec: {persistentVolumeReclaimPolicy: \${policy${index}:?}}"`,
+              ]
+            : []),
         ].join(' && '),
       ),
       expects:

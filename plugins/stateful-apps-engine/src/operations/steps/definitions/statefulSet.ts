@@ -50,9 +50,11 @@ function scale({ set, slots }: AssessContext, replicas: number): Effect[] {
 }
 
 const changeEffects: EffectsOf<'change-set'> = (
-  { change, isPaced },
+  { change, isPaced, isReturn },
   context,
 ) => {
+  // The step that scaled down declares that these pods start again.
+  if (isReturn) return [];
   if ('replicas' in change) return scale(context, change.replicas);
   // The pods start as before, so the checks of the present template apply.
   if ('bootstrapExpect' in change) return [];
@@ -81,7 +83,10 @@ function patchSet(
     : { request, isLater: true };
 }
 
-const changeWrites: WritesOf<'change-set'> = ({ change }, subject) => {
+const changeWrites: WritesOf<'change-set'> = (
+  { change, isReturn },
+  subject,
+) => {
   const { context, manifests } = subject;
   const { name } = context.set;
   const write = manifests
@@ -90,7 +95,7 @@ const changeWrites: WritesOf<'change-set'> = ({ change }, subject) => {
         specPatch(name, manifests.set.spec, manifests.after.spec),
       )
     : untriedPatch('statefulsets', name);
-  return [{ ...write, ...changeInSource(change, context) }];
+  return [{ ...write, ...(!isReturn && changeInSource(change, context)) }];
 };
 
 const strategyWrites: WritesOf<'set-strategy'> = (

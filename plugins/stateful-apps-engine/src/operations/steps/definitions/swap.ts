@@ -21,6 +21,7 @@ import { claimGrowth } from '../writes/quotas';
 import {
   deletionOf,
   finalizersPatch,
+  patchOf,
   volumePatch,
   wakePatch,
 } from '../writes/requests';
@@ -45,6 +46,7 @@ function patchVolume(
 
 /** Frees the incoming volume from its PVC, when neither may exist yet. */
 function freeIncoming({ source }: VolumeSwap): Write[] {
+  if (!source) return [];
   return [
     incidental('patch', 'persistentvolumes', NEW_VOLUME),
     incidental('delete', resource, source),
@@ -103,7 +105,7 @@ const reserveWrites: WritesOf<'reserve-volumes'> = ({ swaps }, { context }) =>
     ];
   });
 
-const swapWrites: WritesOf<'swap-volumes'> = (
+const replaceWrites: WritesOf<'swap-volumes'> = (
   { swaps, graceLimitSeconds },
   { context },
 ) =>
@@ -147,6 +149,15 @@ const swapWrites: WritesOf<'swap-volumes'> = (
     ];
   });
 
+const swapWrites: WritesOf<'swap-volumes'> = (action, subject) => {
+  const spec = { replicas: action.scaleTo };
+  const request = patchOf('statefulsets', subject.context.set.name, { spec });
+  return [
+    ...(action.scaleTo ? [{ request }] : []),
+    ...replaceWrites(action, subject),
+  ];
+};
+
 /** Returns the incoming volume to its PVC, and deletes what the restore has staged. */
 function rollbackWrites(swap: VolumeSwap): Write[] {
   return [
@@ -158,8 +169,9 @@ function rollbackWrites(swap: VolumeSwap): Write[] {
 
 const settleWrites: WritesOf<'settle-volumes'> = ({ swaps }, { context }) => {
   const { inputs, claims, set } = context;
-  const writes = swaps.flatMap(rollbackWrites);
-  for (const swap of swaps) {
+  const filled = swaps.filter(it => it.source);
+  const writes = filled.flatMap(rollbackWrites);
+  for (const swap of filled) {
     if (swap.claimUid || !claims.has(swap.claim)) {
       const claim = restoredClaim(inputs, swap, swap.volume || undefined);
       writes.push({ request: creationOf(resource, claim), replaces: 1 });
@@ -170,13 +182,14 @@ const settleWrites: WritesOf<'settle-volumes'> = ({ swaps }, { context }) => {
     writes.push(
       ...podsOfSwap(swap).map(it => incidental('delete', 'pods', it)),
     );
-    if (!swap.volume) continue;
+  }
+  for (const swap of swaps.filter(it => it.volume)) {
     writes.push(
       {
         request: creationOf(resource, keptClaim(inputs, swap)),
         hasDefaults: true,
         // The quota has room only once the source PVC is gone.
-        ...(claims.has(swap.source) && { replaces: 1 }),
+        ...((!swap.source || claims.has(swap.source)) && { replaces: 1 }),
       },
       patchVolume(swap.volume, swap.policy, true),
     );
@@ -209,7 +222,7 @@ export const SWAP_STEPS = {
   },
   'swap-volumes': {
     change: 'confirmed',
-    rbac: ['patch persistentvolumeclaims', 'delete pods'],
+    rbac: ['patch persistentvolumeclaims', 'patch statefulsets', 'delete pods'],
     effects: ({ swaps }, context) => {
       const ordinals = ordinalsOf(
         context,

@@ -17,7 +17,7 @@ import {
   restoreRequest,
   snapshotOfLostData,
 } from '../../volumes/lostData';
-import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
+import { currentSnapshots, whyNeverRestored } from '../../volumes/snapshots';
 import { snapshotStorage } from '../../volumes/snapshotStorage';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityVerdict } from './IdentityCheck';
@@ -100,7 +100,7 @@ function snapshotToRestore({
           ?.pinnedToNodes),
   );
   // A snapshot that is known to be on the lost volume's node is lost too.
-  return usableSnapshots(context)
+  return currentSnapshots(context)
     .filter(it => lost.includes(it.claim ?? ''))
     .find(it => {
       const { node, survives } = snapshotStorage(context, it);
@@ -118,7 +118,7 @@ function withPageRestore(
   if (!next || !claim) return next;
   const snapshot =
     snapshotOfLostData(context, claim) ??
-    usableSnapshots(context).find(
+    currentSnapshots(context).find(
       it =>
         it.claim === claim && Date.parse(it.takenAt ?? '') < Date.parse(since),
     );

@@ -48,10 +48,13 @@ export function repairName(
       });
     case 'restore-volumes':
     case 'copy-snapshot':
-      return t(`repair.name.${request.repair}`, {
-        target: targetOf(request, name),
-        snapshot: visibleText(request.snapshot),
-      });
+      return t(
+        `repair.name.${/^replaced-v\w+$/.test(request.snapshot) ? 'undoVolumes' : request.repair}`,
+        {
+          target: targetOf(request, name),
+          snapshot: visibleText(request.snapshot),
+        },
+      );
     case 'delete-snapshot':
       return t('repair.name.delete-snapshot', {
         snapshot: visibleText(request.snapshot),

@@ -1,4 +1,5 @@
 import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
+import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
 import { Tone } from '../../../model/appearance';
 import { formatTime } from '../../../model/format';
 import { visibleSentence, visibleText } from '../../../model/text';
@@ -51,7 +52,7 @@ export interface RunModel {
 export function runModel(run: RepairRun, t: Translate): RunModel {
   const { state, why, plan, request, ref } = run;
   const isOver = state !== 'running';
-  const steps = plan.steps.map(({ sentence }, index): StepRunModel => {
+  const steps = plan.steps.map(({ sentence, action }, index): StepRunModel => {
     const {
       startedAt,
       outcome,
@@ -62,7 +63,13 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
     const stepState = outcome ?? (startedAt ? begun : 'waiting');
     return {
       number: String(index + 1),
-      sentence: visibleSentence(sentence),
+      // A restore that stops early runs this step backwards.
+      sentence:
+        action?.type === 'settle-volumes' &&
+        startedAt &&
+        (state === 'stopped' || !isForwardOnly(run))
+          ? t('repair.run.rollBackVolumes')
+          : visibleSentence(sentence),
       tone: STEPS[stepState],
       word: t(`repair.run.stepState.${stepState}`),
       isRunning: stepState === 'running',
