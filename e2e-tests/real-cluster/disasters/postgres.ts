@@ -29,15 +29,16 @@ export function sql(app: OwnedApp, query: string): Promise<string> {
   );
 }
 
-export async function deploy(app: OwnedApp, owner?: string): Promise<void> {
+export async function postgresManifest(app: OwnedApp): Promise<object[]> {
   const text = await readFile(
     join(app.run.checkout, 'e2e-tests/real-cluster/manifests/postgres.yaml'),
     'utf8',
   );
-  await app.apply(
-    parseAllDocuments(text).map(it => it.toJS()),
-    owner,
-  );
+  return parseAllDocuments(text).map(it => it.toJS());
+}
+
+export async function deploy(app: OwnedApp, owner?: string): Promise<void> {
+  await app.apply(await postgresManifest(app), owner);
   await app.ready();
 }
 

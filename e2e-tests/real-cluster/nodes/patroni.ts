@@ -37,8 +37,14 @@ const PSQL =
 const WRITER = `until ${PSQL} 'create table writes (n int)'; do sleep 1; done 2>/dev/null
 n=0; while true; do n=$((n + 1)); ${PSQL} "insert into writes values ($n) returning n" 2>/dev/null; sleep 0.3; done`;
 
-/** Starts three Patroni members, and a pod `writer` that logs each acknowledged row. */
-export async function deployPatroni(app: OwnedApp): Promise<void> {
+/** Lets Patroni use Kubernetes as its store, and returns the manifest of its members. */
+export async function patroniManifest(
+  app: OwnedApp,
+  {
+    replicas = 3,
+    storageClassName,
+  }: { replicas?: number; storageClassName?: string } = {},
+): Promise<object[]> {
   await app.kubectl(
     'create',
     'role',
@@ -77,14 +83,29 @@ export async function deployPatroni(app: OwnedApp): Promise<void> {
   const claim = {
     metadata: { name: 'data' },
     spec: {
+      storageClassName,
       accessModes: ['ReadWriteOnce'],
       resources: { requests: { storage: '1Gi' } },
     },
   };
+  return chart({ replicas, volumeClaimTemplates: [claim] }, container, {
+    terminationGracePeriodSeconds: 30,
+  });
+}
+
+/** Runs a query on the primary. */
+export function onPrimary(app: OwnedApp, query: string): Promise<string> {
+  return eventually(
+    120_000,
+    () => app.kubectl('exec', 'db-0', '--', 'sh', '-c', `${PSQL} "$0"`, query),
+    3_000,
+  );
+}
+
+/** Starts three Patroni members, and a pod `writer` that logs each acknowledged row. */
+export async function deployPatroni(app: OwnedApp): Promise<void> {
   await app.apply([
-    ...chart({ volumeClaimTemplates: [claim] }, container, {
-      terminationGracePeriodSeconds: 30,
-    }),
+    ...(await patroniManifest(app)),
     barePod('writer', { image, command: ['sh', '-c', WRITER] }),
   ]);
   await app.ready();

@@ -19,6 +19,7 @@ import { zonalDisk } from '../nodes/zonalDisk';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { appsProtected } from '../protection/appsProtected';
+import { appsRestored } from '../restores/appsRestored';
 import { majorityEmptied } from '../quorums/majorityEmptied';
 import { natsQueried } from '../members/natsQueried';
 import { quorumsCompared } from '../quorums/quorumsCompared';
@@ -54,6 +55,7 @@ export const LONG_STORIES = [
   stories('deleted', appsDeleted),
   stories('gitops', syncedWithFlux),
   stories('protection', appsProtected),
+  stories('restores', appsRestored),
   // These run last, because they cut the power of nodes.
   stories('clouds', cloudsImitated),
   stories('disasters', disastersSurvived),

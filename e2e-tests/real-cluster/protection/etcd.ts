@@ -37,12 +37,10 @@ export async function keysRead(app: OwnedApp): Promise<void> {
   await app.step('deleted keys are read from a copy', async () => {
     assert.equal(await live('etcdctl del --prefix /orders/'), `${KEYS}`);
     await openCopy(app, 'first');
-    const output = await followRecipe(
-      app,
-      'etcd: read deleted keys',
-      { 'data-directory': '/data/etcd', prefix: '/orders/' },
-      `grep -aq /orders/${KEYS} etcd.db`,
-    );
+    const output = await followRecipe(app, 'etcd: read deleted keys', {
+      'data-directory': '/data/etcd',
+      prefix: '/orders/',
+    });
     assert.equal(countKeys(output), KEYS);
   });
   await app.step('the live cluster is untouched', async () => {

@@ -1,31 +1,12 @@
-import { Page } from '@playwright/test';
 import { ProtectionState } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { giveReason } from '../../app/support/consent';
-import { onAppPage } from '../backend/browser';
 import { OwnedApp } from '../disasters/OwnedApp';
 import { deploy, restoreAfterNodeLoss, sql } from '../disasters/postgres';
 import { failuresOf } from '../Run';
 import { eventually } from '../settle';
+import { capture, visit } from './pages';
 import { withSnapshotClass } from './snapshotClass';
-
-const visit = <T>(app: OwnedApp, use: (page: Page) => Promise<T>) =>
-  onAppPage({ checkout: app.run.checkout, api: app.backend.api }, app.ref, use);
-
-/** Saves the page in a wide and in a phone's window, for a look at its layout. */
-async function capture(app: OwnedApp, page: Page, name: string): Promise<void> {
-  for (const width of [390, 1440]) {
-    await page.setViewportSize({ width, height: 1100 });
-    const path = join(
-      app.run.checkout,
-      '.cache',
-      'cluster-screenshots',
-      `${name}-${width}.png`,
-    );
-    await page.screenshot({ path, animations: 'disabled', fullPage: true });
-  }
-}
 
 /** Starts PostgreSQL with rows under a schedule, and expects its answers for the four losses. */
 function scheduled(
@@ -131,6 +112,7 @@ export async function lossFollowed(app: OwnedApp): Promise<void> {
     await visit(app, async page => {
       await page.getByRole('tab', { name: 'Volumes' }).click();
       await page.getByText('taken after the loss').first().waitFor();
+      await capture(app, page, 'volumes-after-loss');
       await page.getByRole('button', { name: 'Accept the loss' }).click();
       const accept = page.getByRole('button', {
         name: 'Continue without the lost data',

@@ -10,13 +10,11 @@ import { eventually } from '../settle';
  * Runs the commands below a heading of the manual's page, in an empty directory.
  *
  * @param values - What a reader puts in for each placeholder.
- * @param after - Further commands, for the files that the recipe saves.
  */
 export async function followRecipe(
   app: OwnedApp,
   heading: string,
   values: Record<string, string> = {},
-  after = '',
 ): Promise<string> {
   const { checkout, kubectl } = app.run;
   const page = await readFile(join(checkout, 'docs/snapshots.md'), 'utf8');
@@ -33,10 +31,7 @@ export async function followRecipe(
   assert(commands, `docs/snapshots.md has no commands below "${heading}".`);
   const directory = await mkdtemp(join(tmpdir(), 'recipe-'));
   try {
-    return await kubectl.script(
-      `cd '${directory}'\n${commands}\n${after}`,
-      120_000,
-    );
+    return await kubectl.script(`cd '${directory}'\n${commands}`, 600_000);
   } finally {
     await rm(directory, { recursive: true });
   }

@@ -10,6 +10,7 @@ export async function withSnapshotClass(
   { kubectl, prefix }: Run,
   store: 'cluster' | 'volume',
   play: () => Promise<void>,
+  deletionPolicy = 'Delete',
 ): Promise<void> {
   const classes = await kubectl.get(['volumesnapshotclasses']);
   const usual =
@@ -37,7 +38,7 @@ export async function withSnapshotClass(
         },
       },
       driver: usual.driver,
-      deletionPolicy: 'Delete',
+      deletionPolicy,
       parameters: { store },
     }),
   });
