@@ -44,6 +44,15 @@ async function createApp(folder, flags) {
   assert.equal(code, 0, `create-app failed:\n${output}`);
 }
 
+/**
+ * @param {string} name
+ * @param {string} range
+ */
+async function isPublished(name, range) {
+  const { code, output } = await npm(['view', `${name}@${range}`, 'version']);
+  return code === 0 && /\d+\.\d+\.\d+/.test(output);
+}
+
 /** A Backstage from the newest create-app, as a user has it. */
 export class Backstage {
   /**
@@ -73,7 +82,10 @@ export class Backstage {
     await this.yarn('install', '--mode=update-lockfile');
   }
 
-  /** Does what `versions:bump` does, without its release manifest, which a registry mirror lacks. */
+  /**
+   * Does what `versions:bump` does, without its release manifest, which a registry mirror lacks.
+   * Without `newest`, it moves only the packages whose range the registry cannot satisfy.
+   */
   async #bump(...workspaces) {
     for (const workspace of workspaces) {
       const file = join(this.folder, workspace, 'package.json');
@@ -85,6 +97,7 @@ export class Backstage {
         for (const name of Object.keys(list).filter(it =>
           it.startsWith('@backstage/'),
         )) {
+          if (!this.newest && (await isPublished(name, list[name]))) continue;
           const { output } = await npm(['view', `${name}@latest`, 'version']);
           const [version] = /^\d+\.\d+\.\d+$/m.exec(output) ?? [];
           if (version) list[name] = `^${version}`;
@@ -102,7 +115,7 @@ export class Backstage {
       rmSync(join(this.folder, path), { recursive: true });
       renameSync(join(other, path), join(this.folder, path));
     }
-    if (this.newest) await this.#bump('packages/app');
+    await this.#bump('packages/app');
   }
 
   read(path) {
