@@ -35,7 +35,7 @@ api() {
 # ask <scenario> <node> <seconds>: waits while apps recover, and for <seconds> on any other finding.
 ask() {
   question=$(printf %s "$accept" | jq -c --arg cluster "$cluster" --arg type "$1" --arg node "$2" \
-    '{$type, $cluster, $node, limit: 200, accept: map(select(test("=emptydir$"; "i") | not))}')
+    '{$type, $cluster, $node, limit: 200, accept: map(select(test("=(emptydir|disk)$"; "i") | not))}')
   while true; do
     answer=$(api forecast -d "$question") || answer=
     case $(printf %s "$answer" | jq -r '.gate.decision // .response.statusCode' 2>/dev/null) in
@@ -58,22 +58,47 @@ gate() {
   return $failed
 }
 
-# uncovered <node>: prints the pods whose emptyDir a drain deletes without a forecast.
+# uncovered <node>: prints the data that would be lost, and that no forecast covers.
 # An entry names the workload, because an evicted pod returns under another name.
 uncovered() {
   pods=$(kubectl get pods --all-namespaces --field-selector "spec.nodeName=$1" -o json) &&
-    printf %s "$pods" | jq -r --argjson accept "$accept" --arg cluster "$cluster" '.items[]
-      | select(any(.spec.volumes[]?; .emptyDir) and (.status.phase | IN("Succeeded", "Failed") | not))
-      | .metadata | (first(.ownerReferences[]? | select(.controller)) // {}) as $owner
-      | select($owner.kind | IN("DaemonSet", "Node") | not)
-      | select([$owner.apiVersion, $owner.kind] != ["apps/v1", "StatefulSet"])
-      | "-\(.labels["pod-template-hash"])" as $hash
-      | ($owner.name // .name | rtrimstr($hash)) as $workload
-      | select(any("\("", "\($cluster)/")\(.namespace)/\($workload, .name, "*")=emptydir" | ascii_downcase;
+    disks=$([ "${KEEPS_DISKS:-}" = true ] || {
+      kubectl get node "$1" -o json && kubectl get pv -o json &&
+        kubectl get statefulsets --all-namespaces -o json
+    }) &&
+    printf %s "$pods$disks" | jq -rs --argjson accept "$accept" --arg cluster "$cluster" '
+      def owner: first(.metadata.ownerReferences[]? | select(.controller)) // {};
+      def forecast: owner | [.apiVersion, .kind] == ["apps/v1", "StatefulSet"];
+      def ofNode: owner.kind | IN("DaemonSet", "Node");
+      def names: "-\(.metadata.labels["pod-template-hash"])" as $hash
+        | [(owner.name // .metadata.name | rtrimstr($hash)), .metadata.name];
+      def finding($namespace; $names; $kind; $loss):
+        select(any("\("", "\($cluster)/")\($namespace)/\($names[], "*")=\($kind)" | ascii_downcase;
           IN($accept[] | ascii_downcase)) | not)
-      | "\(.namespace)/\($workload)=emptydir: The drain deletes the emptyDir of \(.name), which no forecast covers."
-        + " \(.namespace)/*=emptydir accepts the whole namespace."' ||
-    echo "Cannot list the pods of $1."
+        | "\($namespace)/\($names[0])=\($kind): \($loss), which no forecast covers."
+          + " \($namespace)/*=\($kind) accepts the whole namespace.";
+      # Many nodes share a zone or a type, even if only one has it at the moment.
+      def pinnedTo($node): any(.spec.nodeAffinity.required.nodeSelectorTerms[]? | (.matchExpressions, .matchFields)[]?;
+        .operator == "In"
+        and (.key | test("(^|[/.-])(zone|region|location|datacenter|rack|domain|site|az|os|arch|instance-type|compute-type)$|^disk-type[.]") | not)
+        and (($node.labels + {"metadata.name": $node.name})[.key] as $value | any(.values[]; . == $value)));
+      . as [{items: $pods}, {metadata: $node}, {items: $volumes}, {items: $sets}]
+      | ($pods[] | select((forecast or ofNode) | not) | . as $pod
+        | (select(any(.spec.volumes[]?; .emptyDir) and (.status.phase | IN("Succeeded", "Failed") | not))
+          | finding(.metadata.namespace; names; "emptydir"; "The drain deletes the emptyDir of \(.metadata.name)")),
+          (select($node) | .spec.volumes[]? | select(.hostPath and (.hostPath.type | IN("Socket", "CharDevice") | not))
+          | .name as $name | .hostPath.path as $path
+          | [$pod.spec | (.containers, .initContainers)[]?.volumeMounts[]? | select(.name == $name)]
+          | select(. == [] or any(.readOnly | not)) | $pod
+          | finding(.metadata.namespace; names; "disk"; "Replacing \($node.name) deletes the hostPath \($path) of \(.metadata.name)"))),
+        ($volumes[]? | select(.spec.claimRef and (.status.phase | IN("Available", "Released", "Failed") | not))
+        | select(.spec.hostPath or pinnedTo($node)) | .spec.claimRef as {$namespace, $name}
+        | [$pods[] | select(.metadata.namespace == $namespace and any(.spec.volumes[]?; .persistentVolumeClaim.claimName == $name))] as $users
+        | select(pinnedTo($node) or $users != [])
+        | select(any($users[]; forecast) or any($sets[] | select(.metadata.namespace == $namespace)
+          | "\(.spec.volumeClaimTemplates[]?.metadata.name)-\(.metadata.name)"; . == ($name | sub("-[0-9]+$"; ""))) | not)
+        | finding($namespace; [($users[] | names[]), $name]; "disk"; "Replacing \($node.name) deletes the data of PVC \($name)"))' ||
+    echo "Cannot list the pods of $1, the PersistentVolumes or the StatefulSets."
 }
 
 # refuse <sentence> <findings>: exits if there are findings.

@@ -17,7 +17,9 @@ const SCRIPT = readFileSync(
 const KUBECTL = `kubectl() {
   case $2 in
     nodes) echo $NODES ;;
-    node) echo $3 ;;
+    node) echo '{"metadata":{"name":"'$3'","labels":{"${HOST}":"host-'$3'","a.io/zone":"a"}}}' ;;
+    pv) [ -n "$VOLUMES" ] && printf %s "$VOLUMES" ;;
+    statefulsets) printf %s "$SETS" ;;
     pods) [ -n "$PODS" ] && printf %s "$PODS" ;;
     *) PODS=\${LATER_PODS:-$PODS}; echo $1 $2 ;;
   esac
@@ -85,6 +87,8 @@ function upgrade(NODES, { command = 'true', ...settings } = {}) {
     BACKSTAGE_TOKEN: mockCredentials.user.token(),
     TIMEOUT_SECONDS: '0',
     PODS: '{"items":[]}',
+    VOLUMES: '{"items":[]}',
+    SETS: '{"items":[]}',
     NODES,
     ...settings,
   };
@@ -228,6 +232,81 @@ const hasTools = ['curl', 'jq'].every(
         );
     });
 
+    it('stops for the disks that no forecast covers, unless they are kept', async () => {
+      const mounting = (volume, readOnly = false) => ({
+        spec: {
+          volumes: [{ name: 'data', ...volume }],
+          containers: [{ volumeMounts: [{ name: 'data', readOnly }] }],
+        },
+      });
+      const claim = claimName =>
+        mounting({ persistentVolumeClaim: { claimName } });
+      const hostPath = { path: '/srv' };
+      const pinned = (key, value, field = 'matchExpressions') => ({
+        nodeAffinity: {
+          required: {
+            nodeSelectorTerms: [
+              { [field]: [{ key, operator: 'In', values: [value] }] },
+            ],
+          },
+        },
+      });
+      const here = pinned(HOST, 'host-spare');
+      const volume = (name, spec, phase = 'Bound') => ({
+        spec: { claimRef: { namespace: 'shop', name }, ...spec },
+        status: { phase },
+      });
+      const settings = {
+        PODS: podList(
+          scratchPod(
+            'cart-7d9-a',
+            'ReplicaSet',
+            'cart-7d9',
+            mounting({ hostPath }),
+          ),
+          scratchPod('reader', 'Job', 'reader', mounting({ hostPath }, true)),
+          scratchPod('agent-a', 'DaemonSet', 'agent', mounting({ hostPath })),
+          scratchPod('static', 'Node', 'spare', mounting({ hostPath })),
+          scratchPod('pg-1', 'Cluster', 'pg', claim('pg-1')),
+          scratchPod('wiki-a', 'Job', 'wiki', claim('wiki-files')),
+          scratchPod('blog-a', 'Job', 'blog', claim('zonal')),
+          scratchPod('db-0', 'StatefulSet', 'db', claim('shared')),
+        ),
+        VOLUMES: podList(
+          volume('pg-1', here),
+          volume('wiki-files', { hostPath }),
+          volume('unmounted', pinned('metadata.name', 'spare', 'matchFields')),
+          volume('zonal', pinned('a.io/zone', 'a')),
+          volume('elsewhere', { hostPath, ...pinned(HOST, 'host-local') }),
+          volume('released', here, 'Released'),
+          volume('shared', here),
+          volume('data-db-1', here),
+        ),
+        SETS: podList({
+          metadata: { namespace: 'shop', name: 'db' },
+          spec: { volumeClaimTemplates: [{ metadata: { name: 'data' } }] },
+        }),
+      };
+      const first = await upgrade('spare', {
+        ...settings,
+        ACCEPT: 'shop/*=emptydir',
+      });
+      expect(first).toMatchObject({
+        ...REFUSED,
+        entries: ['cart', 'pg', 'wiki', 'unmounted'].map(
+          it => `shop/${it}=disk`,
+        ),
+      });
+      for (const consent of [
+        { ACCEPT: first.entries.join() },
+        { ACCEPT: 'shop/*=disk' },
+        { KEEPS_DISKS: 'true', VOLUMES: '' },
+      ])
+        expect(
+          await upgrade('spare', { ...settings, ...consent }),
+        ).toMatchObject(drained('spare'));
+    });
+
     it('stops for a pod with an emptyDir that arrives during the upgrade', async () => {
       expect(
         await upgrade('spare network', {
@@ -252,6 +331,7 @@ const hasTools = ['curl', 'jq'].every(
       [{ KEEPS_DISKS: 'no' }, 'must be true or false'],
       [{ NODES: 'node-9' }, 'no node node-9'],
       [{ PODS: '' }, 'Cannot list the pods of spare'],
+      [{ VOLUMES: '' }, 'Cannot list the pods of spare, the PersistentVolumes'],
       [{ PODS: 'Forbidden' }, 'Cannot list the pods of spare'],
     ])('changes nothing with %j', async (settings, message) => {
       expect(await upgrade('spare', settings)).toMatchObject({
