@@ -78,7 +78,7 @@ test('a backup brings the data back after all three servers are lost', async ({
     await expect(dialog).toContainText('No matching key exists');
     await dialog.getByRole('button', { name: /^Restore the keys/ }).click();
     await expect(dialog.getByRole('alert')).toContainText(
-      'No key in the backup or in the cluster starts with "Shop/"',
+      'No key in the backup or in the cluster starts with the prefix',
     );
     await expect(dialog).not.toContainText(/0 added|All prechecks passed/);
     await expect(dialog.getByLabel(/^Reason/)).toHaveCount(0);

@@ -127,6 +127,13 @@ spec:
                 enum: ['', true, false]
                 enumNames: [Default (on with Recommended), 'On', 'Off']
                 ui:widget: radio
+              datacenter:
+                title: Datacenter
+                description: >-
+                  Optional. It cannot change later. Default: the datacenter in
+                  Backstage's config, or dc1.
+                type: string
+                maxLength: 64
               backupSchedule:
                 title: Backup schedule
                 description: >-
@@ -296,6 +303,7 @@ spec:
               gossipEncryption: '{gossipEncryption}'
               tls: '{tls}'
               acls: '{acls}'
+              datacenter: '{datacenter}'
               backupSchedule: '{backupSchedule}'
               podSecurity: '{podSecurity}'
               resources:
@@ -309,6 +317,7 @@ spec:
             labels:
               entity.owner: Owner
               entity.description: Description
+              datacenter: Datacenter
               backupSchedule: Backup schedule
               resources.requests.cpu: CPU request
               resources.requests.memory: Memory request
@@ -331,6 +340,7 @@ spec:
             gossipEncryption: { ui:widget: hidden }
             tls: { ui:widget: hidden }
             acls: { ui:widget: hidden }
+            datacenter: { ui:widget: hidden }
             backupSchedule: { ui:widget: hidden }
             cpu: { ui:widget: hidden }
             memory: { ui:widget: hidden }
@@ -346,6 +356,7 @@ spec:
         mode: ${{ 'render' if parameters.pullRequest else 'apply' }}
         targetPath: manifests
         useDefaults: true
+        protectClaims: true
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}
         name: ${{ parameters.name | trim }}
@@ -369,6 +380,7 @@ spec:
         acls: >-
           ${{ parameters.acls if parameters.acls === false or not parameters.pullRequest else
           (parameters.acls or parameters.preset != 'course') }}
+        datacenter: ${{ parameters.datacenter }}
         backupSchedule: ${{ parameters.backupSchedule }}
         podSecurity: ${{ parameters.podSecurity }}
         resources:

@@ -13,7 +13,7 @@ spec:
     EXPERIMENTAL_strategy: startOver
   parameters:
     - title: Volumes to expand
-      description: Create starts the expansion. Cancel on the task's page stops only the task. To stop the expansion, use the app's tab.
+      description: Create starts the expansion. Cancel on the task's page also cancels it, until its point of no return.
       required: [app, size, reason]
       properties:
         app:

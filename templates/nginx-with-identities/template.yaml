@@ -298,6 +298,7 @@ spec:
         mode: ${{ 'render' if parameters.pullRequest else 'apply' }}
         targetPath: manifests
         useDefaults: true
+        protectClaims: true
         gitLfs: true
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}

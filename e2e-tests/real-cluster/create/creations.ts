@@ -186,11 +186,13 @@ export function creationsOf(prefix: string) {
         ...WEB,
         mode: 'render',
         useDefaults: true,
+        protectClaims: true,
       }),
       secured: creation('renderedsecured', CREATE_CONSUL, place('secured'), {
         ...SECURED,
         mode: 'render',
         useDefaults: true,
+        protectClaims: true,
       }),
     },
     /** Changes to the `course` cluster while it runs. */

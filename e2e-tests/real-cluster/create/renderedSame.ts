@@ -103,7 +103,7 @@ function decided({ metadata, ...object }: KubernetesObject): object {
   for (const claim of spec.volumeClaimTemplates ?? [])
     claim.metadata.annotations = Object.fromEntries(
       Object.entries(claim.metadata.annotations ?? {}).filter(
-        ([key]) => !/^argocd\.argoproj\.io\/|\/created-with$/.test(key),
+        ([key]) => !key.endsWith('/created-with'),
       ),
     );
   const {

@@ -1,4 +1,5 @@
 import {
+  AppManifests,
   buildApp,
   CreateAppRequest,
   GuardResult,
@@ -54,8 +55,12 @@ export class SyncedApp {
   }
 
   /** Renders an app, creates its Secrets as its notes say, and syncs it. */
-  async render(request: CreateAppRequest): Promise<void> {
-    const [objects, notes] = renderYaml(buildApp(request));
+  render(request: CreateAppRequest): Promise<void> {
+    return this.renderManifests(buildApp(request));
+  }
+
+  async renderManifests(manifests: AppManifests): Promise<void> {
+    const [objects, notes] = renderYaml(manifests);
     const secrets = commandsIn(notes.content.split('## Apply')[0]);
     await this.script(
       `keys=$(mktemp -d); trap 'rm -r "$keys"' EXIT; cd "$keys"\n${secrets}`,

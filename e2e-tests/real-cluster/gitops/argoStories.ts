@@ -6,6 +6,7 @@ import { ArgoApp, commandsQuoted } from './ArgoApp';
 import { ArgoCd } from './ArgoCd';
 import { consulBesideStranger, movedIntoGit, STRANGER } from './argoCreated';
 import { grownDespiteRetries, pausedUnderParents } from './argoPaused';
+import { setPruned } from './argoPruned';
 import { deployConsul, moveOntoClaims } from './consul';
 import { deployNginx, manualCommands } from './nginx';
 
@@ -132,6 +133,7 @@ const STORIES = {
   'snapshots-argo': grownDespiteRetries,
   'argo-created': movedIntoGit,
   'argo-secrets': secretsProtected,
+  'argo-pruned': setPruned,
   'argo-beside': consulBesideStranger,
   'argo-parents': pausedUnderParents,
 };

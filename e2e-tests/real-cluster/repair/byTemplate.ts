@@ -204,7 +204,7 @@ async function repairs(user: TemplateUser): Promise<void> {
 async function restores(user: TemplateUser, backup: string): Promise<void> {
   const { app, page } = user;
   await app.step(
-    'a cancelled task says that its restore continues, and it does',
+    'a cancelled task cancels its restore, or says that it is too late',
     async () => {
       await app.sh(0, 'consul kv put late yes');
       await user.planRestore({ backup });
@@ -214,18 +214,16 @@ async function restores(user: TemplateUser, backup: string): Promise<void> {
       await page.getByTestId('cancel-button').click();
       const text = await user.expectEnd(
         'cancelled',
-        /was cancelled.*The restore continues/,
+        /was cancelled.*The restore (is cancelled|has ended|continues.*point of no return)/,
       );
-      await page.goto(
-        (await page
-          .getByRole('link', { name: 'Open the restore' })
-          .getAttribute('href'))!,
-      );
-      await page
-        .getByRole('region', { name: 'Operation', exact: true })
-        .getByText(/removed: 1/)
-        .first()
-        .waitFor();
+      const link = page.getByRole('link', { name: 'Open the restore' });
+      const url = new URL((await link.getAttribute('href'))!, page.url());
+      const { state } = await app.ended(url.searchParams.get('repair')!);
+      if (text.includes('is cancelled')) assert.equal(state, 'stopped');
+      if (state === 'stopped') {
+        assert.equal(await app.sh(0, 'consul kv get late'), 'yes');
+        await app.sh(0, 'consul kv delete late');
+      }
       await user.expectKeys(KEYS);
       return text;
     },

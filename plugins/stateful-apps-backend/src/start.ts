@@ -106,11 +106,11 @@ export async function start(
   recorder.start(core.clusters);
 
   // Services.
-  const { deleted } = deletions;
+  const { deleted, known } = deletions;
   const leftovers = new LeftoversService({ ...core, deleted });
   const parts = { ...core, settings: createSettings, deleted, leftovers };
   const service = createAppsService(parts);
-  const creator = createCreationService({ ...parts, ...repairs });
+  const creator = createCreationService({ ...parts, ...repairs, known });
   const backupRuns = new BackupRuns(core.knex);
   const trends = new TrendsService({ ...core, recorder, backupRuns });
   const activity = new ActivityService(core);

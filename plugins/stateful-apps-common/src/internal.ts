@@ -18,6 +18,8 @@ export * from './backups/keyWrites';
 /** @internal */
 export * from './backups/schedule';
 /** @internal */
+export * from './backups/withoutNames';
+/** @internal */
 export * from './create/addedMetadata';
 /** @internal */
 export * from './create/address';

@@ -223,6 +223,7 @@ describe('the actions that create apps', () => {
             ...place,
             name: 'app',
             mode: 'render',
+            protectClaims: true,
             ...(id === CONSUL && { tls: true, acls: true }),
             ...more,
           },
@@ -246,6 +247,7 @@ describe('the actions that create apps', () => {
         mode: 'render',
         targetPath: 'manifests',
         useDefaults: false,
+        protectClaims: true,
       },
       { workspacePath: workspace.path },
     );

@@ -163,10 +163,16 @@ describe('a task', () => {
 });
 
 describe('rendering', () => {
-  async function render(input) {
+  async function render(input, kind = 'nginx') {
     await rig.run(
-      'stateful-apps:nginx:create',
-      { ...ref, mode: 'render', useDefaults: false, ...input },
+      `stateful-apps:${kind}:create`,
+      {
+        ...ref,
+        mode: 'render',
+        useDefaults: false,
+        protectClaims: true,
+        ...input,
+      },
       { workspacePath: workspace.path },
     );
     return parseAllDocuments(
@@ -195,17 +201,39 @@ describe('rendering', () => {
     expect(await text({ gitLfs: true })).toContain('git remote');
   });
 
-  it('pulls Git only if absent in a new app, and leaves the PVC template unmarked', async () => {
+  it.each([
+    [{ gitLfs: true }, 'IfNotPresent'],
+    [{ gitLfs: false, useDefaults: true }, 'IfNotPresent'],
+    [{ gitLfs: false }, undefined],
+  ])('pulls Git with %j by the policy %s', async (input, policy) => {
     const html = { source: 'git', repository: 'https://a.example/b' };
-    const specOf = async useDefaults =>
-      (await render({ html, gitLfs: true, useDefaults })).spec;
-    const policyOf = ({ template }) =>
-      template.spec.initContainers[0].imagePullPolicy;
-    const spec = await specOf(true);
-    expect(policyOf(spec)).toBe('IfNotPresent');
-    expect(spec.volumeClaimTemplates[0].metadata.annotations).toBeUndefined();
-    expect(policyOf(await specOf(false))).toBeUndefined();
+    const { spec } = await render({ html, ...input });
+    expect(spec.template.spec.initContainers[0].imagePullPolicy).toBe(policy);
   });
+
+  it.each([
+    ['nginx', {}, { volume: { type: 'emptyDir' } }],
+    ['consul', { tls: true, acls: true }, { preset: 'course' }],
+  ])(
+    "protects the PVCs of a new %s, and changes no existing app's template",
+    async (kind, settings, withoutClaims) => {
+      const templateOf = async input =>
+        (await render({ ...settings, ...input }, kind)).spec
+          .volumeClaimTemplates?.[0];
+      const unset = { protectClaims: undefined };
+      await expect(templateOf(unset)).rejects.toThrow(
+        'protectClaims: required',
+      );
+      expect(await templateOf({ ...unset, ...withoutClaims })).toBeUndefined();
+      const existing = await templateOf({ protectClaims: false });
+      expect(existing.metadata.annotations).toBeUndefined();
+      const marked = await templateOf({});
+      expect(marked.metadata.annotations).toMatchObject({
+        'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+      });
+      expect(await templateOf({ image: '1.21.5' })).toEqual(marked);
+    },
+  );
 
   it('keeps Flux from substituting the variables of scripts', async () => {
     expect((await render({})).metadata.annotations).toMatchObject({

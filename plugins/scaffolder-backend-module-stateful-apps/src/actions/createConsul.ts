@@ -66,6 +66,7 @@ export const createConsulExamples: TemplateExample[] = [
       mode: 'render',
       targetPath: 'manifests',
       useDefaults: true,
+      protectClaims: true,
       tls: true,
       acls: true,
       entityRef: 'component:default/registry',
@@ -90,13 +91,14 @@ export const createConsulAction = defineAction({
   }),
   async handler(ctx, context) {
     const input = completeInput(ctx.input, consulInputSchema);
-    const { mode, targetPath, useDefaults } = input;
+    const { mode, targetPath, protectClaims, useDefaults } = input;
     const request = parseConsulInput(input);
     const { security } = await createStep(ctx, {
       request,
       mode,
       targetPath,
       useDefaults,
+      protectClaims,
       ...context,
     });
     const commands = clientAccessScript(request.ref, security);

@@ -63,6 +63,7 @@ export const createNginxExamples: TemplateExample[] = [
       mode: 'render',
       targetPath: 'manifests',
       useDefaults: true,
+      protectClaims: true,
     },
   }),
 ];
@@ -81,13 +82,14 @@ export const createNginxAction = defineAction({
   output: createOutput,
   async handler(ctx, context) {
     const input = completeInput(ctx.input, nginxInputSchema);
-    const { mode, targetPath, useDefaults, gitLfs } = input;
+    const { mode, targetPath, protectClaims, useDefaults, gitLfs } = input;
     const request = parseNginxInput(input);
     await createStep(ctx, {
       request,
       mode,
       targetPath,
       useDefaults,
+      protectClaims,
       gitLfs,
       ...context,
     });

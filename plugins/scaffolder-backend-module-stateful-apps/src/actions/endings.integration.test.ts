@@ -9,7 +9,8 @@ const NOT_STARTED = /has not started\./;
 const CONTINUES = /continues without this task\./;
 const ENDED = /has ended\./;
 const UNKNOWN = /is unknown, and it may be running\./;
-const STATES = [NOT_STARTED, CONTINUES, ENDED, UNKNOWN];
+const CANCELLED = /is cancelled, and stops before its next step\./;
+const STATES = [NOT_STARTED, CONTINUES, CANCELLED, ENDED, UNKNOWN];
 
 const RUN_LINK = /\[Open the \w+\]\(<https:\S+\?repair=[\w-]+>\)/;
 const repairCalls = { start: 'approveRepair', read: 'getRepair' };
@@ -70,13 +71,23 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
 
   const runs = () => [...rig.apps.repairs.runs, ...rig.apps.backups.started];
   const cancel = () => abort.abort();
+  const cancellers = () =>
+    rig.apps.calls
+      .filter(it => it.name === 'cancelRepair')
+      .map(it => it.user.type);
+  const timeOut = () => (rig.now += 3_600_000);
+  /** Keeps a run before its first step. */
+  const holdRun = () =>
+    jest
+      .spyOn(rig.apps.repairs, 'look')
+      .mockImplementation(() => structuredClone(runs()[0]));
 
-  function attempt() {
+  function attempt(more = {}) {
     abort = new AbortController();
     return rig.run(
       `stateful-apps:${name}`,
       { ...ref, ...input },
-      { secrets, signal: abort.signal },
+      { secrets, signal: abort.signal, ...more },
     );
   }
 
@@ -134,10 +145,11 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
         }),
     ],
     'Cancel while the run starts': [
-      CONTINUES,
+      isJob ? CONTINUES : CANCELLED,
       /^The task was cancelled/,
       () => {
         neverEnd();
+        holdRun();
         intercept(action.start, (start, ...args) => {
           cancel();
           args.at(-1).signal?.throwIfAborted();
@@ -146,10 +158,11 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
       },
     ],
     'Cancel during the run': [
-      CONTINUES,
+      isJob ? CONTINUES : CANCELLED,
       /^The task was cancelled/,
       () => {
         neverEnd();
+        holdRun();
         rig.onSleep = cancel;
       },
     ],
@@ -169,6 +182,9 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
       /^The task was cancelled/,
       () => {
         failReads(() => new TypeError('fetch failed'));
+        jest
+          .spyOn(rig.apps, 'cancelRepair')
+          .mockRejectedValue(new TypeError('fetch failed'));
         rig.onSleep = cancel;
       },
     ],
@@ -178,7 +194,7 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
       /Select Retry to wait again/,
       () => {
         neverEnd();
-        rig.onSleep = () => (rig.now += 3_600_000);
+        rig.onSleep = timeOut;
       },
     ],
     'a lost backend': [
@@ -186,7 +202,7 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
       /fetch failed/,
       () => {
         failReads(() => new TypeError('fetch failed'));
-        rig.onSleep = () => (rig.now += 3_600_000);
+        rig.onSleep = timeOut;
       },
     ],
     'a lost permission': [
@@ -206,9 +222,70 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
       expect(message).toMatch(state === NOT_STARTED ? /\[Open / : link);
       expect(stack).not.toMatch(/\n\s+at /);
       expect(runs()).toHaveLength(state === NOT_STARTED ? 0 : 1);
-      expect(rig.apps.calls.map(it => it.name)).not.toContain('cancelRepair');
+      expect(cancellers()).toEqual(state === CANCELLED ? ['user'] : []);
     },
   );
+
+  if (!isJob) {
+    it('lets a run finish that is past its point of no return', async () => {
+      neverEnd();
+      rig.onSleep = () => {
+        runs()[0].plan.steps[0].isPointOfNoReturn = true;
+        cancel();
+      };
+      await expect(attempt()).rejects.toThrow(
+        /continues without.*past its point of no return/s,
+      );
+      expect(cancellers()).toEqual([]);
+    });
+
+    it('shows no name of a key, a token or a service', async () => {
+      const note = { text: 'Freed: 1 (marked).', countsOnly: 'Freed: 1.' };
+      const items = [{ name: 'marked', change: 'added' }];
+      const totals = { added: 1, changed: 0, removed: 0 };
+      const changes = {
+        keys: totals,
+        warnings: [
+          {
+            code: 'prefix-siblings',
+            message: 'More.',
+            count: 1,
+            names: ['marked'],
+          },
+        ],
+        records: [{ type: 'tokens', title: 'ACL tokens', totals, items }],
+      };
+      endWell();
+      rig.apps.repairs.end = { state: 'done', why: note.text, changes };
+      jest.spyOn(rig.apps.backups, 'diff').mockResolvedValue({ changes });
+      const look = rig.apps.repairs.look.bind(rig.apps.repairs);
+      rig.apps.repairs.look = id => {
+        runs()[0].steps[0].notes = [note];
+        return look(id);
+      };
+      const texts = [];
+      // A dry run, the run, and a retry that finds it done.
+      for (const more of [{ isDryRun: true }, {}, {}]) {
+        if (texts.length === 1) rig.checkpoints.clear();
+        const error = await attempt(more).catch(it => it.message);
+        texts.push(JSON.stringify([error, rig.log, rig.outputs]));
+      }
+      expect(texts.join()).toContain(note.countsOnly);
+      expect(texts.join()).not.toContain('marked');
+    });
+
+    it('says that its user may not cancel the run', async () => {
+      neverEnd();
+      holdRun();
+      jest
+        .spyOn(rig.apps, 'cancelRepair')
+        .mockRejectedValue(await backendError(403, 'You may not.'));
+      rig.onSleep = cancel;
+      await expect(attempt()).rejects.toThrow(
+        /continues without.*could not be cancelled.*You may not/s,
+      );
+    });
+  }
 
   it('follows its run to the end after the token has expired, and links to it', async () => {
     endWell();
@@ -222,7 +299,7 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
 
   it('follows the same run when it is retried or recovered', async () => {
     neverEnd();
-    rig.onSleep = cancel;
+    rig.onSleep = timeOut;
     await expect(attempt()).rejects.toThrow(CONTINUES);
     endWell();
     await attempt();
@@ -231,9 +308,9 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
 
   it('does not deny its run if a retry cannot reach the backend', async () => {
     neverEnd();
-    rig.onSleep = cancel;
+    rig.onSleep = timeOut;
     await expect(attempt()).rejects.toThrow(CONTINUES);
-    rig.onSleep = () => (rig.now += 3_600_000);
+    rig.onSleep = timeOut;
     rig.apps.views = [new TypeError('fetch failed')];
     failReads(() => new TypeError('fetch failed'));
     const { message } = await attempt().catch(error => error);

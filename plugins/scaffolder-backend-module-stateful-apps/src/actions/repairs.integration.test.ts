@@ -30,7 +30,7 @@ describe('stateful-apps:pod:restart', () => {
       '  1. Delete pod consul-1.',
       '  2. Wait until all servers are voters.',
       'No data is lost.',
-      'Cancelling this task does not stop the operation. To stop it, use its page: https://backstage.example.com/stateful-apps/practice/course/consul?repair=run-1',
+      'Cancelling this task cancels the operation, until its point of no return. Its page: https://backstage.example.com/stateful-apps/practice/course/consul?repair=run-1',
       '  1/2 Delete pod consul-1.',
       '      Seen.',
       '  2/2 Wait until all servers are voters.',

@@ -26,15 +26,15 @@ export async function reportFailure(
 ): Promise<unknown> {
   const { appUrl, signal, tracker } = context;
   const isCancelled = signal?.aborted && isAbort(error, signal);
+  if (signal?.aborted) await tracker.cancel(context);
   if (
     // With `repairId`, a run exists whatever is wrong with this step's input.
     (error instanceof InputError && !input.repairId) ||
     !(isCancelled || reportsStatus || tracker.state)
   )
     return error;
-  if (isCancelled) await tracker.refresh();
   const message = isCancelled
-    ? 'The task was cancelled. That stops only the task, and undoes nothing.'
+    ? 'The task was cancelled.'
     : (error as Error).message;
   const { earlierResult = '', ...ref } = parseInput(inputSchema, input);
   const { paragraphs, links } = tracker.describe(message);

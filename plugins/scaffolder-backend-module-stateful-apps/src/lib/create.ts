@@ -24,6 +24,7 @@ import {
   enableGitLfs,
   entityPaths,
   ObjectMetadata,
+  protectClaims,
   pullGitIfAbsent,
   recordDefaults,
   setOf,
@@ -237,6 +238,7 @@ interface StepOptions {
   targetPath?: string;
   useDefaults?: boolean;
   gitLfs?: boolean;
+  protectClaims?: boolean;
   defaults?: unknown;
   defaultImages?: DefaultImages;
   defaultMetadata?: ObjectMetadata;
@@ -245,7 +247,7 @@ interface StepOptions {
 
 /**
  * A render cannot see the deployed app. Either value of these inputs would
- * deprive a new app, or replace the pods of an existing one.
+ * deprive a new app, or change an existing app's pods or immutable PVC templates.
  *
  * @throws InputError that says what a new and an existing app need.
  */
@@ -258,9 +260,16 @@ function requireRenderChoices(options: StepOptions): void {
   ].some(it => Object.keys(it ?? {}).length > 0);
   const clones =
     request.options.kind === 'nginx' && request.options.html.source === 'git';
+  const { type } =
+    request.options.kind === 'consul'
+      ? request.options.persistence
+      : request.options.volume;
   const missing = [
     ...(hasDefaults && useDefaults === undefined ? ['useDefaults'] : []),
     ...(clones && gitLfs === undefined ? ['gitLfs'] : []),
+    ...(type === 'claim' && options.protectClaims === undefined
+      ? ['protectClaims']
+      : []),
   ];
   if (missing.length === 0) return;
   throw new InputError(
@@ -281,10 +290,10 @@ function buildRendered(options: StepOptions): AppManifests {
     defaults,
   );
   const set = setOf(manifests);
-  if (useDefaults) {
-    addMetadata(manifests, options.defaultMetadata);
-    pullGitIfAbsent(set);
-  }
+  // Without the record of settings that `apply` adds, which would change with each render.
+  if (options.protectClaims) protectClaims(manifests);
+  if (useDefaults) addMetadata(manifests, options.defaultMetadata);
+  if (useDefaults || options.gitLfs) pullGitIfAbsent(set);
   if (options.gitLfs) enableGitLfs(set);
   // The entity may be registered long after the deployment, and would then give no ownership.
   const owner = request.expectedOwner?.toLowerCase();

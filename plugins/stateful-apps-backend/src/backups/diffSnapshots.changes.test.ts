@@ -1,4 +1,4 @@
-import { withoutNames } from '@stateful-apps/engine/backups';
+import { withoutNames } from '@stateful-apps/backstage-plugin-common/internal';
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import {

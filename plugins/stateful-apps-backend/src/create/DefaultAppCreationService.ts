@@ -54,6 +54,7 @@ import {
 } from './consulMembers';
 import { deleteApp } from './deleteApp';
 import { describeChoices } from './describeChoices';
+import { LastSettings } from './LastSettings';
 import { listTargets } from './listTargets';
 import { PreparedRequest, prepareRequest } from './preflight/prepareRequest';
 import { RunningOperations } from './RunningOperations';
@@ -93,6 +94,7 @@ export class DefaultAppCreationService implements AppCreationService {
       repairer: RolloutRepairs;
       operations?: RunningOperations;
       claimRecords?: ClaimRecords;
+      lastSettings?: LastSettings;
       deleted?: Pick<DeletedApps, 'remainsAfter'>;
     },
   ) {}
@@ -222,6 +224,7 @@ export class DefaultAppCreationService implements AppCreationService {
       deleteApp({
         gateway,
         claimRecords,
+        lastSettings: this.options.lastSettings,
         request,
         snapshots,
         dryRun,
@@ -296,6 +299,7 @@ export class DefaultAppCreationService implements AppCreationService {
     await inputs.probeInFull?.(request.ref);
     return prepareRequest(request, {
       hasShrunk,
+      lastSettings: this.options.lastSettings,
       observed: inputs.inputsOf(request.ref),
       settings,
       gateway,

@@ -1,11 +1,13 @@
 import { FeatureContext } from '../core/FeatureContext';
 import { DeletedApps } from '../deletedApps/DeletedApps';
+import { KnownApps } from '../deletedApps/KnownApps';
 import { AppCreationService } from './AppCreationService';
 import { AuditedAppCreationService } from './AuditedAppCreationService';
 import { AuthorizedAppCreationService } from './AuthorizedAppCreationService';
 import { CreateAdmission } from './CreateAdmission';
 import { DefaultAppCreationService } from './DefaultAppCreationService';
 import { findLeftoverOwnership } from './findObjects';
+import { LastSettings } from './LastSettings';
 import { RecordedAppCreationService } from './RecordedAppCreationService';
 import { RunningOperations } from './RunningOperations';
 import { CreateSettings } from './settings';
@@ -18,10 +20,16 @@ export function createCreationService(
     repairer: RolloutRepairs;
     operations: RunningOperations;
     deleted: DeletedApps;
+    known: KnownApps;
   },
 ): AppCreationService {
   const gateway = options.createGateway;
-  const inner = new DefaultAppCreationService({ ...options, gateway, crypto });
+  const inner = new DefaultAppCreationService({
+    ...options,
+    gateway,
+    crypto,
+    lastSettings: new LastSettings(options.knex, options.known),
+  });
   const authorized = new AuthorizedAppCreationService({
     ...options,
     admission: new CreateAdmission(options),

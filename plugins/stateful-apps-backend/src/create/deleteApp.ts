@@ -19,6 +19,8 @@ import { judgeDeletion } from '@stateful-apps/engine/operations';
 import { hasDataOnClaim } from '@stateful-apps/engine/status';
 import { ClaimRecords } from '../records/ClaimRecords';
 import { findObjects, FoundObject } from './findObjects';
+import { LastSettings } from './LastSettings';
+import { readExistingApp } from './readExistingApp';
 import { explainFailure, WriteProblem } from './write/errors';
 import { requireManaged, requireNotAborted } from './write/preconditions';
 
@@ -35,6 +37,7 @@ const RETRY_HINT =
 export async function deleteApp(options: {
   gateway: CreateGateway;
   claimRecords?: ClaimRecords;
+  lastSettings?: LastSettings;
   request: DeleteAppRequest;
   /** The names of the app's VolumeSnapshots, which are never deleted with it. */
   snapshots?: string[];
@@ -65,6 +68,7 @@ export async function deleteApp(options: {
     return { dryRun, outcome: 'failed', changes: [], failure, ...tasks };
   }
   const loss = describeLoss(found, request, snapshots.length > 0);
+  if (!dryRun) await keepSettings(found, options);
   const changes: ObjectChange[] = [];
   for (const each of found) {
     const object = each.ref;
@@ -98,6 +102,28 @@ export async function deleteApp(options: {
     changes.push({ object, change: 'kept', diff: [] });
   }
   return { dryRun, outcome: 'done', changes, ...(loss && { loss }), ...tasks };
+}
+
+/** Stores the app's settings for a recreation over its PVCs. */
+async function keepSettings(
+  found: FoundObject[],
+  { gateway, lastSettings, request, signal }: Parameters<typeof deleteApp>[0],
+): Promise<void> {
+  const { ref, deleteClaims } = request;
+  const claimUids = found
+    .filter(it => it.resource === 'persistentvolumeclaims')
+    .map(it => it.object.metadata.uid);
+  if (!lastSettings) return;
+  if (deleteClaims || claimUids.length === 0) {
+    await lastSettings.forget(ref);
+    return;
+  }
+  const set = found.find(it => it.resource === 'statefulsets');
+  if (!set || !mountsClaims(set)) return;
+  const app = await readExistingApp(gateway, ref, signal);
+  const options = app && readOptions(app);
+  const setUid = set.object.metadata.uid;
+  if (options) await lastSettings.save(ref, { setUid, claimUids, options });
 }
 
 /** Whether the pod template keeps the app's data on a PVC. */

@@ -22,7 +22,7 @@ import { PreflightSources } from './preflight/gatherPreflightFacts';
 export async function readKeptApp(
   request: CreateAppRequest,
   isDeleted: boolean,
-  { gateway, watched, signal }: PreflightSources,
+  { gateway, lastSettings, watched, signal }: PreflightSources,
 ): Promise<{ filledOrdinals: number[]; kept?: KeptApp }> {
   const { cluster, namespace, name } = request.ref;
   const labels = { [LABEL_MANAGED_BY]: MANAGED_BY, [LABEL_INSTANCE]: name };
@@ -41,6 +41,10 @@ export async function readKeptApp(
     {
       claims: [...claims.values()],
       secrets: secrets.map(it => it.metadata.name),
+      last: await lastSettings?.find(
+        request.ref,
+        [...claims.values()].map(it => it.metadata!.uid!),
+      ),
     },
     classes.known ? classes.items.find(it => it.isDefault)?.name : undefined,
   );

@@ -1,4 +1,5 @@
 import {
+  ANNOTATION_BACKUP_SCHEDULE,
   LABEL_GOSSIP_KEY,
   parseConsulInput,
   parseNginxInput,
@@ -7,7 +8,7 @@ import { NOT_PRUNED } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairDriver } from '../__testUtils__/RepairDriver';
 import released from './__fixtures__/releasedSets.json';
 
-jest.setTimeout(90_000);
+jest.setTimeout(120_000);
 
 const place = { cluster: 'practice', namespace: 'course' };
 const html = {
@@ -46,6 +47,18 @@ async function remove(choices = {}) {
   await stage.pass(60_000);
 }
 
+async function removeWithKubectl() {
+  stage.world.store.delete('statefulsets', 'course', stage.set);
+  await stage.pass(60_000);
+}
+
+async function refusals(request) {
+  const { preflight } = await stage.create(request);
+  return preflight.findings
+    .flatMap(it => (it.level === 'refusal' ? it.sentence : []))
+    .join(' ');
+}
+
 /** The fixture has the StatefulSets that 0.9.0 applied for these requests. Do not edit it. */
 async function startReleased(request) {
   const { name } = request.ref;
@@ -80,7 +93,7 @@ describe('an app of 0.9.0', () => {
     expect(await create(kv())).toMatchObject({ security: PLAIN });
     expect(shape()).toEqual(before);
 
-    await remove();
+    await removeWithKubectl();
     for (const name of [0, 1, 2].map(it => `data-kv-${it}`))
       stage.world.store.update(
         'persistentvolumeclaims',
@@ -89,11 +102,12 @@ describe('an app of 0.9.0', () => {
         draft => delete draft.metadata.labels[LABEL_GOSSIP_KEY],
       );
     await remove({ deleteSecrets: true });
-    expect(await create(kv())).toMatchObject({ security: PLAIN });
-    expect(set().spec.template.spec.volumes).toBeUndefined();
-    expect(set().spec.template.spec.containers[0].image).toBe(
-      'hashicorp/consul:1.22',
+    expect(await refusals(kv())).toMatch(
+      /^image, datacenter, tls, acls: required/,
     );
+    const last = { ...PLAIN, image: '1.22', datacenter: 'dc1' };
+    expect(await create(kv(last))).toMatchObject({ security: PLAIN });
+    expect(set().spec.template.spec.volumes).toBeUndefined();
   });
 
   it('keeps its way to pull Git and its PVC template', async () => {
@@ -105,7 +119,7 @@ describe('an app of 0.9.0', () => {
     expect(shape()).toEqual({ ...before, replicas: 1 });
     await remove();
     await create(sites({ overwritePages: true }));
-    expect(shape()).toEqual(before);
+    expect(shape()).toEqual({ ...before, replicas: 1 });
   });
 });
 
@@ -125,6 +139,34 @@ describe('a new app', () => {
     await remove();
     await create(sites({ overwritePages: true }));
     expect(shape()).toEqual(before);
+  });
+
+  it('returns with the settings that it last had, or asks for them', async () => {
+    const first = { ...PLAIN, servers: 1, image: '1.21.5', datacenter: 'eu1' };
+    const schedule = () =>
+      set().metadata.annotations[ANNOTATION_BACKUP_SCHEDULE];
+    // The driver waits for a healthy app, so it starts with the usual image.
+    const plain = kv({ ...PLAIN, servers: 1 });
+    stage = await RepairDriver.start('claim', 'kv', { create: plain });
+    await remove({ deleteClaims: true, deleteSecrets: true });
+    await create(kv({ ...first, backupSchedule: 'off' }));
+    await stage.pass(30_000);
+    stage.world.store.update('statefulsets', 'course', 'kv', draft => {
+      draft.spec.template.spec.containers[0].image = 'hashicorp/consul:1.22.5';
+      draft.metadata.annotations[ANNOTATION_BACKUP_SCHEDULE] = '1h';
+    });
+    const { template } = shape();
+    await remove();
+    expect(await refusals(kv({ image: '1.21.5' }))).toMatch(/downgrade/i);
+    await create(kv());
+    expect([shape().template, schedule()]).toEqual([template, '1h']);
+
+    // The stored settings are those of an earlier StatefulSet.
+    await stage.pass(10_000);
+    await removeWithKubectl();
+    expect(await refusals(kv())).toMatch(/^image, backupSchedule: required/);
+    await create(kv({ image: '1.22.5', backupSchedule: '1h' }));
+    expect(shape().template).toEqual(template);
   });
 
   it('returns with its settings over its PVCs, even without its Secrets', async () => {

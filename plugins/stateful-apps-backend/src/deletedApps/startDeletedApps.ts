@@ -19,7 +19,12 @@ type Options = {
 /** Starts to record apps, and to notify the owners of deleted ones. */
 export async function startDeletedApps(
   options: Options,
-): Promise<{ memories: Prunable[]; deleted: DeletedApps; stop(): void }> {
+): Promise<{
+  memories: Prunable[];
+  known: KnownApps;
+  deleted: DeletedApps;
+  stop(): void;
+}> {
   const recreations = new Recreations(options.knex);
   const known = await KnownApps.load({
     ...options,
@@ -41,5 +46,5 @@ export async function startDeletedApps(
   const source = new DeletionAlerts({ ...options, ...parts });
   outbox.add(source);
   const stop = known.start(() => source.sweep());
-  return { memories: [known], deleted, stop };
+  return { memories: [known], known, deleted, stop };
 }

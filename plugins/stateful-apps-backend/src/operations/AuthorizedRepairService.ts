@@ -18,14 +18,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
-  findOperation,
-  OperationDefinition,
-  parseImage,
-  resolveImage,
   SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
-  consulImage,
   progressOf,
   whyNotForServices,
 } from '@stateful-apps/engine/operations';
@@ -40,8 +35,14 @@ import { LogsAccess } from '../auth/LogsAccess';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { InputsSource } from '../status/sources';
 import { whyCannotConfirm } from './hosts/whyCannotConfirm';
-import { notesOf, presentRun } from './journal/restricted';
+import {
+  notesOf,
+  presentRun,
+  selectsKeys,
+  withoutSelection,
+} from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';
+import { keepsRepository, requires } from './requiredPermissions';
 
 const EXECUTE = statefulAppsRepairExecutePermission;
 const CREATE = statefulAppsAppCreatePermission;
@@ -51,14 +52,6 @@ const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
 /** A task follows its run with the scaffolder's own token once the user's has expired. */
 const isTask = ({ credentials }: RepairCall): boolean =>
   callerOf(credentials) === `${SERVICE_PREFIX}plugin:scaffolder`;
-
-function requires(
-  { repair }: RepairRequest,
-  permission: OperationDefinition['permissions'][number],
-): boolean {
-  if (repair === 'restore') return permission === 'restore';
-  return findOperation(repair)?.permissions.includes(permission) ?? false;
-}
 
 /**
  * Checks permissions for plans and repairs. Saved data requires a separate
@@ -94,7 +87,12 @@ export class AuthorizedRepairService implements RepairService {
     // This plan shows objects that are read with the create credential.
     if (missingAccess && requires(request, 'change'))
       throw new NotAllowedError(missingAccess);
-    const plan = await this.options.inner.plan(ref, request, call);
+    const hidesNames =
+      selectsKeys(request) && !(await this.#maySeeNames(ref, call));
+    const plan = await this.options.inner.plan(ref, request, {
+      ...call,
+      hidesNames,
+    });
     const denied =
       missingAccess ??
       (isService
@@ -210,7 +208,7 @@ export class AuthorizedRepairService implements RepairService {
   }
 
   /**
-   * Names tokens, locks and services only to users who may restore or download.
+   * Names keys, tokens, locks and services only to users who may restore or download.
    *
    * @param decisions - By StatefulSet UID, so that a list asks the policy once.
    */
@@ -222,15 +220,27 @@ export class AuthorizedRepairService implements RepairService {
     const { ref, setUid } = stored;
     const run = await this.#logs.filter(stored, ref, call.credentials, setUid);
     if (isTask(call)) return progressOf(presentRun(run, false));
-    if (!notesOf(run).some(({ restricted }) => restricted)) return run;
+    const hasNames =
+      selectsKeys(run.request) || notesOf(run).some(it => it.restricted);
+    if (!hasNames) return run;
+    if (!decisions.has(setUid))
+      decisions.set(setUid, this.#maySeeNames(ref, call, setUid));
+    return (await decisions.get(setUid))
+      ? presentRun(run, true)
+      : withoutSelection(presentRun(run, false));
+  }
+
+  async #maySeeNames(
+    ref: AppRef,
+    call: RepairCall,
+    setUid?: string,
+  ): Promise<boolean> {
     const may = async (permission: AppPermission) =>
       (await this.#denialReason(permission, ref, call, setUid)) === undefined;
-    const maySeeNames = async () =>
+    return (
       (await may(DOWNLOAD)) ||
-      ((await may(EXECUTE)) &&
-        (await may(statefulAppsBackupRestorePermission)));
-    if (!decisions.has(setUid)) decisions.set(setUid, maySeeNames());
-    return presentRun(run, await decisions.get(setUid)!);
+      ((await may(EXECUTE)) && (await may(statefulAppsBackupRestorePermission)))
+    );
   }
 
   /** `finish` requires the permissions of the run that it continues. */
@@ -322,15 +332,7 @@ export class AuthorizedRepairService implements RepairService {
     if (!isAnyChange && !requires(request, 'change-repository'))
       return undefined;
     const inputs = this.options.inputs.inputsOf(ref);
-    const running = inputs && consulImage(inputs);
-    if (
-      !isAnyChange &&
-      'image' in request &&
-      running &&
-      parseImage(running).repository ===
-        parseImage(resolveImage(request.image, running)).repository
-    )
-      return undefined;
+    if (!isAnyChange && keepsRepository(request, inputs)) return undefined;
     const mayCreate = await this.options.authorizer.matcher(
       CREATE,
       credentials,

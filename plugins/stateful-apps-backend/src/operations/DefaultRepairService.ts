@@ -298,6 +298,7 @@ export class DefaultRepairService implements RepairService {
             inputs,
             request,
             await this.#backupOf(ref, request, call),
+            call,
           )
         : planRepair(inputs, request);
     const checked =
@@ -318,6 +319,7 @@ export class DefaultRepairService implements RepairService {
     inputs: AppInputs,
     request: RestoreRequest,
     backup: BackupView,
+    { hidesNames }: RepairCall,
   ): Promise<RepairPlan | undefined> {
     const { repairGateway: gateway, journal } = this.options;
     const plan = await planWithMemory(
@@ -326,6 +328,7 @@ export class DefaultRepairService implements RepairService {
       request,
       backup,
     );
+    if (hidesNames) return plan;
     const check =
       request.keys || request.prefix ? this.#selection : this.#restorePath;
     return plan && check.addTo(plan, inputs, backup);

@@ -15,6 +15,8 @@ export interface RepairCall {
   credentials: BackstageCredentials;
   /** For the audit log. */
   request?: Request;
+  /** Set if a plan must not reveal which keys exist. */
+  hidesNames?: boolean;
 }
 
 /**

@@ -1,5 +1,6 @@
+import { NOT_PRUNED } from '../kubernetes/argoCd';
 import { ObjectMetadata } from '../model';
-import { AppManifests, KubernetesObject } from './manifests';
+import { AppManifests, KubernetesObject, setOf } from './manifests';
 
 type Metadata = Partial<ObjectMetadata>;
 
@@ -20,6 +21,12 @@ export function fill(target: Metadata, added: Metadata): void {
     if (Object.keys(added[field] ?? {}).length > 0)
       target[field] = { ...added[field], ...target[field] };
   }
+}
+
+/** Keeps Argo CD from pruning a new app's PVCs. An existing app's PVC templates are immutable. */
+export function protectClaims(manifests: AppManifests): void {
+  for (const claim of setOf(manifests).spec!.volumeClaimTemplates ?? [])
+    fill(claim.metadata!, { annotations: NOT_PRUNED });
 }
 
 /**

@@ -142,7 +142,8 @@ export type SettingsPatch = Record<string, unknown>;
 
 /**
  * Restores a whole backup, or only `keys`, or only the keys under `prefix`. A
- * selected key that the backup lacks is deleted.
+ * selected key that the backup lacks is deleted. In a run, a caller who may not
+ * compare backups gets `…` for each key and for the prefix.
  *
  * @public
  */

@@ -104,15 +104,16 @@ export function describeSiblings({
 }: RestoreRequest): string | undefined {
   return prefix === undefined || prefix.endsWith('/')
     ? undefined
-    : `The prefix does not end with "/", so it matches not only "${prefix}/" but also names such as "${prefix}2/".`;
+    : 'The prefix does not end with "/", so it also matches other folders and keys whose names start with it.';
 }
 
 export type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
 
-/** What a restore replaces, as the object of a sentence. */
+/** What a restore replaces, as the object of a sentence. It names no key, because every viewer reads it. */
 export function describeSelection({ keys, prefix }: Selection): string {
-  if (prefix?.endsWith('/')) return `the keys under "${prefix}"`;
-  if (prefix !== undefined) return `all keys that start with "${prefix}"`;
+  if (prefix?.endsWith('/')) return 'the keys under the selected prefix';
+  if (prefix !== undefined)
+    return 'all keys that start with the selected prefix';
   if (keys === undefined) return 'all data';
-  return keys.length === 1 ? `the key "${keys[0]}"` : `${keys.length} keys`;
+  return keys.length === 1 ? 'the selected key' : `${keys.length} keys`;
 }

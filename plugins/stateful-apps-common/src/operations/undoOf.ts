@@ -1,3 +1,4 @@
+import { hasHiddenNames } from '../backups/withoutNames';
 import { RepairRun, RestoreRequest } from '../model';
 import { changedNoKey } from './pastLoss';
 
@@ -17,5 +18,7 @@ export function undoOf(run: RepairRun): RestoreRequest | undefined {
   const isUnchanged =
     changedNoKey(run) ||
     (state === 'stopped' && (run.isBackupRefused || !hasBegun));
-  return isUnchanged ? undefined : { ...request, backup: safetyBackup };
+  return isUnchanged || hasHiddenNames(request)
+    ? undefined
+    : { ...request, backup: safetyBackup };
 }

@@ -86,25 +86,3 @@ function compareType(
     items: items.sort((a, b) => (a.name < b.name ? -1 : 1)),
   };
 }
-
-/** For a caller who may neither restore nor download the backup. @internal */
-export function withoutNames({
-  warnings,
-  keys,
-  records,
-}: RestoreChanges): RestoreChanges {
-  return {
-    warnings: warnings.map(({ code, message, count }) => ({
-      code,
-      message,
-      count,
-    })),
-    keys,
-    records: records.map(({ type, title, totals }) => ({
-      type,
-      title,
-      totals,
-    })),
-    areNamesHidden: true,
-  };
-}

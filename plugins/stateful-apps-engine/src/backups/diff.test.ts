@@ -16,7 +16,10 @@ function digest({ counts = {}, tombstones = {}, ...records }: any = {}): any {
 
 const record = (text, modifyIndex = 5) => ({ digest: text, modifyIndex });
 const compare = (backup, live) =>
-  compareRestored(digest(backup), digest(live), { restoredAtIndex: 20 });
+  compareRestored(digest(backup), digest(live), {
+    restoredAtIndex: 20,
+    withNames: true,
+  });
 
 describe('compareRestored', () => {
   it.each(TYPES)('fails for %s that are missing, differ or remain', type => {

@@ -111,12 +111,12 @@ const INTERNAL_TYPES = [
  * the backup's index and the target's last index before the restore. For
  * single keys, pass the index of the last write.
  *
- * With `namesOnlyKeys`, tokens, policies and config entries are only counted.
+ * Records are only counted, unless `withNames` is set.
  */
 export function compareRestored(
   backup: SnapshotDigest,
   live: SnapshotDigest,
-  options: { restoredAtIndex: number; namesOnlyKeys?: boolean },
+  options: { restoredAtIndex: number; withNames?: boolean },
 ): RestoreComparison {
   const restoredAt = options.restoredAtIndex;
   const wasDeleted = deletedAfter(live.tombstones, restoredAt);
@@ -139,8 +139,7 @@ export function compareRestored(
     }
     for (const [finding, ids] of findings) {
       const isNote = Object.values<string>(NOTES).includes(finding);
-      const isNamed = type === 'keys' || !options.namesOnlyKeys;
-      const found = isNamed ? sample(ids) : ids.length;
+      const found = options.withNames ? sample(ids) : ids.length;
       (isNote ? notes : problems).push(`${label} ${finding}: ${found}.`);
     }
   }

@@ -23,7 +23,7 @@ export const recoveryFormMessages = {
   planLink: 'the plan on the app’s tab',
   copyLink: 'Copy the link to the plan',
   cancel:
-    'Cancel on the task’s page stops only the task. To cancel the operation, use the app’s tab.',
+    'Cancel on the task’s page also cancels the operation, until its point of no return.',
   review: {
     given:
       'Your consent expires at {{time}}. Until then, Create starts the operation. After that, go back and consent again.',

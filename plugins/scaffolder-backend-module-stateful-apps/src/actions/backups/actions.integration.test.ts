@@ -178,7 +178,8 @@ describe('a restore', () => {
     }));
     await rig.run(RESTORE, { ...ref, prefix: 'jobs/' }, { isDryRun: true });
     expect(backups.diff.mock.calls[0][2]).toEqual({ prefix: 'jobs/' });
-    expect(rig.log).toContain('Locks stay. Affected: 1 (jobs/a).');
+    expect(rig.log).toContain('Locks stay. Affected: 1.');
+    expect(rig.log).not.toContain('jobs/a');
     expect(rig.log).toContain('Keys changed: 2.');
   });
 

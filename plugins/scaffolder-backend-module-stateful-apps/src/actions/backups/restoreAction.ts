@@ -11,6 +11,7 @@ import {
   describeChanges,
   isRootPrefix,
   restoreRequest,
+  withoutNames,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { explainError } from '../../lib/errors';
@@ -220,7 +221,8 @@ async function logChanges(
       options,
     );
     if (!diff.changes) return;
-    const { warnings, records } = describeChanges(diff.changes);
+    // Every user may be able to read the task.
+    const { warnings, records } = describeChanges(withoutNames(diff.changes));
     // One message each, because the scaffolder can reorder separate lines.
     if (warnings.length > 0)
       logger.warn(['Warnings:', ...warnings].join('\n  '));
@@ -229,6 +231,7 @@ async function logChanges(
         ? ['The restore changes:', ...records].join('\n  ')
         : 'The cluster already matches the backup.',
     );
+    if (records.length > 0) logger.info("The plan's page lists the names.");
   } catch (error) {
     signal?.throwIfAborted();
     logger.warn(

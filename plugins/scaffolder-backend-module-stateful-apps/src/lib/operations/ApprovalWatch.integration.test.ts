@@ -134,6 +134,45 @@ describe.each([
     expect(rig.outputs.repairId).toBe('run-2');
   });
 
+  it('cancels a run that it has handed to a later step', async () => {
+    const abort = new AbortController();
+    rig.onSleep = () => repairs.runs.length > 0 || approve();
+    jest.spyOn(repairs, 'look').mockImplementation(() => repairs.runs[0]);
+    await step('one', { follow: false }, { signal: abort.signal });
+    abort.abort();
+    await new Promise(resolve => setImmediate(resolve));
+    expect(repairs.runs[0].isCancelled).toBe(true);
+  });
+
+  it('cancels no run from a dry run', async () => {
+    approve();
+    const abort = new AbortController();
+    const list = rig.apps.getRepairs;
+    rig.apps.getRepairs = (...args) =>
+      list(...args).finally(() => abort.abort());
+    await step('one', {}, { signal: abort.signal, isDryRun: true }).catch(
+      () => {},
+    );
+    expect(repairs.runs[0].isCancelled).toBeFalsy();
+  });
+
+  if (name === 'restore')
+    it('recognizes its run although its user does not get the prefix', async () => {
+      const list = rig.apps.getRepairs;
+      rig.apps.getRepairs = async (...args) => ({
+        repairs: (await list(...args)).repairs.map(it => ({
+          ...it,
+          request: { ...it.request, prefix: '…' },
+        })),
+      });
+      rig.onSleep = () => {
+        if (repairs.runs.length === 0)
+          ['a/', 'b/'].map(prefix => approve({ prefix }));
+      };
+      await step('one', { prefix: 'a/' });
+      expect(rig.outputs.repairId).toBe('run-1');
+    });
+
   it('reports a run that started and stopped between two polls', async () => {
     rig.onSleep = () =>
       Object.assign(approve(), { state: 'stopped', why: 'A node left.' });
@@ -142,7 +181,7 @@ describe.each([
 
   it.each([
     [false, /has not started.*\[Review the plan\]/s],
-    [true, /continues without this task.*repair=run-1/s],
+    [true, /It was cancelled.*repair=run-1/s],
   ])(
     'looks once more when it is cancelled (approved: %s)',
     async (isApproved, message) => {

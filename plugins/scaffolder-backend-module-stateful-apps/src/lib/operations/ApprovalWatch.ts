@@ -7,7 +7,10 @@ import {
   RepairsView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  formatAppName,
+  hasHiddenNames,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps, isTransient } from '../errors';
 import { runOnce } from '../runOnce';
 import { pollUntil } from '../wait';
@@ -90,6 +93,10 @@ export class ApprovalWatch {
       logger.warn(describeOldRun(earlier));
       return summarize(this.ref, earlier, appUrl, true);
     }
+    // A cancelled task may never reach the step that follows the run.
+    signal?.addEventListener('abort', () => void tracker.cancel(this.context), {
+      once: true,
+    });
     const sentence = `The ${tracker.noun} is approved and has started: ${appUrl}${runPath(this.ref, runId)}`;
     logger.info(sentence);
     return summarize(this.ref, sentence, appUrl);
@@ -113,8 +120,11 @@ export class ApprovalWatch {
       this.#foreign = await runOnce(ctx, this.checkpoint, async () => foreign);
       return runId;
     }
-    const run = await callApps(`Cannot read run ${runId}`, () =>
-      apps.getRepair(this.ref, runId, { credentials, signal }),
+    const run = await callApps(`Cannot read run ${runId}`, async () =>
+      this.#withSelection(
+        await apps.getRepair(this.ref, runId, { credentials, signal }),
+        signal,
+      ),
     );
     if (scopeOf(run.request) !== scopeOf(this.request))
       throw new InputError(
@@ -170,14 +180,12 @@ export class ApprovalWatch {
 
   /** The ID of the task's run, if it has one by now. */
   find(): Promise<string | undefined> {
-    const { apps, tracker } = this.context;
+    const { tracker } = this.context;
     return tracker.read(
       async signal =>
         this.#choose(
           await callApps('Cannot check whether the plan was approved', () =>
-            readProgress({ ...this.context, signal }, it =>
-              apps.getRepairs(this.ref, it),
-            ),
+            readProgress({ ...this.context, signal }, it => this.#list(it)),
           ),
         ),
       this.context.signal,
@@ -222,6 +230,32 @@ export class ApprovalWatch {
     );
   }
 
+  async #list(
+    options: Pick<TaskContext, 'credentials' | 'signal'>,
+  ): Promise<RepairsView> {
+    const view = await this.context.apps.getRepairs(this.ref, options);
+    const repairs = view.repairs.map(it =>
+      this.#withSelection(it, options.signal),
+    );
+    return { ...view, repairs: await Promise.all(repairs) };
+  }
+
+  /** A user who may not approve a restore does not get its keys, by which the task recognizes its run. */
+  async #withSelection(
+    run: RepairRun,
+    signal?: AbortSignal,
+  ): Promise<RepairRun> {
+    const { apps, auth } = this.context;
+    if (!auth || !hasHiddenNames(run.request) || this.#foreign.includes(run.id))
+      return run;
+    const credentials = await auth.getOwnServiceCredentials();
+    const { request } = await apps.getRepair(this.ref, run.id, {
+      credentials,
+      signal,
+    });
+    return { ...run, request };
+  }
+
   #keyOf(runId: string): string {
     const { ref, request, context } = this;
     return JSON.stringify([
@@ -252,7 +286,7 @@ export class ApprovalWatch {
               if (isTransient(error)) throw error;
             })),
         // Last, so that a run that is approved in between does not count as hidden.
-        await apps.getRepairs(this.ref, { credentials, signal }),
+        await this.#list({ credentials, signal }),
       ],
     );
     const hidden = (all?.repairs ?? [])

@@ -1,11 +1,13 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { isTransient, statusOf } from '../errors';
+import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
+import { explainError, isTransient, statusOf } from '../errors';
+import type { TaskContext } from './context';
 import { runPath } from './links';
 import { describeEnd, markdownLink, toMarkdown } from './result';
 
 type RunState = 'not-started' | 'running' | 'ended' | 'unknown';
 
-/** How long a cancelled task waits for the state of its run. */
+/** How long a cancelled task waits for each answer about its run. */
 const LAST_READ_MS = 5_000;
 
 /** What a step knows of its run, so that its last message is true however the step ends. */
@@ -14,6 +16,10 @@ export class RunTracker {
   state?: RunState;
   #link?: string;
   #runId?: string;
+  /** The task's run, if it was running when it was last read. */
+  #running?: RepairRun;
+  /** Why Cancel did not reach that run. */
+  #notCancelled?: string;
   #readAgain?: (signal: AbortSignal) => Promise<unknown>;
   readonly #ended = new Map<string, RepairRun>();
 
@@ -37,7 +43,11 @@ export class RunTracker {
     const isRunning = run.state === 'running';
     this.set(isRunning ? 'running' : 'ended', runPath(run.ref, run.id));
     this.#runId = run.id;
-    if (!isRunning) this.#ended.set(run.id, run);
+    if (isRunning) this.#running = run;
+    else {
+      this.#ended.set(run.id, run);
+      if (this.#running?.id === run.id) this.#running = undefined;
+    }
   }
 
   /** Sends the request that starts a run. Without a definite answer, the run may exist. */
@@ -70,10 +80,33 @@ export class RunTracker {
     return read(signal);
   }
 
-  /** Repeats the last read, because the run can have started or ended since. */
-  async refresh(): Promise<void> {
-    if (this.state === 'ended') return;
-    await this.#readAgain?.(AbortSignal.timeout(LAST_READ_MS)).catch(() => {});
+  /**
+   * Cancels the task's run before its point of no return. Never rejects. The
+   * scaffolder does not report who cancelled, so this acts as the task's user.
+   */
+  async cancel({
+    apps,
+    credentials,
+    ctx,
+  }: Pick<TaskContext, 'apps' | 'credentials' | 'ctx'>): Promise<void> {
+    // The run can have started or ended since the last read.
+    if (this.state !== 'ended')
+      await this.#readAgain?.(AbortSignal.timeout(LAST_READ_MS)).catch(
+        () => {},
+      );
+    const run = this.#running;
+    if (!run || ctx.isDryRun) return;
+    try {
+      const signal = AbortSignal.timeout(LAST_READ_MS);
+      if (!isForwardOnly(run))
+        this.see(
+          await apps.cancelRepair(run.ref, run.id, { credentials, signal }),
+        );
+      if (this.#running && isForwardOnly(this.#running))
+        this.#notCancelled = 'It is past its point of no return.';
+    } catch (error) {
+      this.#notCancelled = `It could not be cancelled, so cancel it on its page. Cause: ${explainError(error)}`;
+    }
   }
 
   /**
@@ -91,7 +124,10 @@ export class RunTracker {
         earlier.length > 0
           ? `No new ${noun} has started.`
           : `The ${noun} has not started.`,
-      running: `The ${noun} continues without this task.`,
+      running:
+        this.#running?.isCancelled && !isForwardOnly(this.#running)
+          ? `The ${noun} is cancelled, and stops before its next step.`
+          : `The ${noun} continues without this task.`,
       ended: `The ${noun} has ended.`,
       unknown: `The state of the ${noun} is unknown, and it may be running. Check before you start another.`,
     };
@@ -100,6 +136,7 @@ export class RunTracker {
     return {
       paragraphs: [
         state && sentences[state],
+        this.#notCancelled,
         result && !said.includes(result) && result,
         ...earlier.map(it => `Earlier in this task: ${describeEnd(it)}`),
       ].flatMap(it => (it ? toMarkdown(it) : [])),

@@ -1,10 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from '../errors';
 import { readProgress, TaskContext } from './context';
 import { runPath } from './links';
-import { describeEnd, describeOldRun } from './result';
+import { describeEnd, describeOldRun, forEveryReader } from './result';
 import { pollUntil } from '../wait';
 
 /** Logs each step of a repair once when it starts, and then its new notes. */
@@ -54,17 +53,13 @@ export function readRun(
       readProgress({ ...context, signal }, it => apps.getRepair(ref, id, it)),
     );
     tracker.see(run);
-    // Users without the logs permission can read a task's log and output.
-    return withoutStoredOutput(run);
+    return forEveryReader(run);
   }, context.signal);
 }
 
 /**
  * Logs a run's progress until it ends. Transient read errors are logged and
  * retried.
- *
- * Cancelling the task leaves the run alone: the scaffolder does not report who
- * cancelled, and that user may lack the permission to stop it.
  *
  * @param isOld - whether the run had ended before this attempt began. Its steps are then not logged.
  * @throws Error if reading fails permanently, or the run does not end.
@@ -82,7 +77,7 @@ export async function followRun(
     return run;
   }
   logger.info(
-    `Cancelling this task does not stop the ${tracker.noun}. To stop it, use its page: ${appUrl}${runPath(ref, id)}`,
+    `Cancelling this task cancels the ${tracker.noun}, until its point of no return. Its page: ${appUrl}${runPath(ref, id)}`,
   );
   const log = new RunLog(logger);
   const deadline = clock.now() + LONGEST_MS;

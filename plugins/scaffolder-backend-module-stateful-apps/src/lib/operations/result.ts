@@ -12,10 +12,16 @@ import {
   lossOfRun,
   lossAtStake,
   undoOf,
+  withCountsOnly,
   withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { repairPath, runPath } from './links';
+
+/** Users who may neither read logs nor compare backups can read a task's log and output. */
+export function forEveryReader(run: RepairRun): RepairRun {
+  return withCountsOnly(withoutStoredOutput(run));
+}
 
 /** The output that a template shows first. */
 export const summaryShape = {
@@ -124,7 +130,7 @@ export function summarize(
       ),
     app,
   ];
-  const [outcome, ...details] = describeDone(result);
+  const [outcome, ...details] = describeDone(forEveryReader(result));
   // With task recovery, Retry skips a finished step and shows its stored summary. So each names its time.
   const paragraphs = isOld
     ? [
@@ -138,8 +144,7 @@ export function summarize(
 
 /** How a run ended, and what it lost. */
 export function describeEnd(stored: RepairRun): string {
-  // Users without the logs permission can read a task's log and output.
-  const run = withoutStoredOutput(stored);
+  const run = forEveryReader(stored);
   const { ref, state, why, plan } = run;
   if (state === 'done')
     return [...describeDone(run), describeApproval(run)].join('\n\n');

@@ -168,7 +168,7 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
   });
 
   it.each([
-    ['Keys that are missing: 1 ("a")', [AUTH_METHOD]],
+    ['Keys that are missing: 1.', [AUTH_METHOD]],
     ['Keys that differ', [keyRecord('a', '2'), AUTH_METHOD]],
     ['Records of type authMethods: 0 of 1', [keyRecord('a', '1')]],
   ])('fails with: %s', async (error, records) => {

@@ -153,8 +153,6 @@ function compare(
 ): string[] {
   const { problems } = compareRestored(expected, actual, {
     restoredAtIndex: Math.max(expected.index, indexBefore),
-    // Everyone who may read the app sees the result.
-    namesOnlyKeys: true,
   });
   for (const type of COUNTED_TYPES) {
     const saved = expected.counts[type] ?? 0;

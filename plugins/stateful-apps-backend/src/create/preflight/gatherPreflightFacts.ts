@@ -32,6 +32,7 @@ import {
   StandingObject,
   TriedChange,
 } from '@stateful-apps/engine/create';
+import { LastSettings } from '../LastSettings';
 import { readKubeObject } from '../../gateway/kubeObject';
 import { AppStore } from '../../status/AppStore';
 import { WatchedCluster } from '../../watch/types';
@@ -124,6 +125,7 @@ async function dryRunChange(
 }
 
 export interface PreflightSources {
+  lastSettings?: Pick<LastSettings, 'find'>;
   settings: CreateSettings;
   gateway: CreateGateway;
   watched: WatchedCluster | undefined;

@@ -28,7 +28,6 @@ import {
   PreflightFacts,
   readOptions,
   spareFilledVolumes,
-  UNRECORDED_CONSUL_IMAGE,
 } from '@stateful-apps/engine/create';
 import { readExistingApp } from '../readExistingApp';
 import { readKeptApp } from '../readKeptApp';
@@ -76,8 +75,8 @@ async function readPredecessor(
 }
 
 /**
- * Fills in what a request omits: from the running app, or else from the kept
- * PVCs of a deleted one and from config.
+ * Fills in what a request omits: from the running app, or else from what
+ * is known of a deleted one and from config.
  */
 function completeRequest(
   asked: CreateAppRequest,
@@ -96,11 +95,12 @@ function completeRequest(
   }
   const request = kept ? keepOmitted(asked, kept.settings) : asked;
   const defaults = defaultsFor(request.options, config);
-  if (kept?.isRecorded) delete defaults.datacenter;
+  if (kept) delete defaults.datacenter;
   const images = {
-    ...(kept && { consul: UNRECORDED_CONSUL_IMAGE }),
     ...defaultImages,
-    ...(kept?.isRecorded && { [request.options.kind]: kept.settings.image }),
+    ...(kept?.settings.image && {
+      [request.options.kind]: kept.settings.image,
+    }),
   };
   return {
     defaults,
@@ -135,8 +135,8 @@ export async function prepareRequest(
     spareFilledVolumes(built, request, app, filledOrdinals);
     if (app) return built;
     addMetadata(built, settings.defaultMetadata);
-    // PVCs without a record are from an app that had neither of these.
-    if (kept && !kept.isRecorded) return built;
+    // Unmarked PVCs are from an app that had neither of these.
+    if (kept && !kept.isMarked) return built;
     markClaims(built, request.options);
     pullGitIfAbsent(setOf(built));
     return built;
@@ -167,7 +167,7 @@ export async function prepareRequest(
       kept,
       filledOrdinals,
       observed,
-      refusals: brokenRules(request, app, sources),
+      refusals: brokenRules(request, app, sources, kept),
       hasOwnDefaultImage:
         settings.defaultImages?.[request.options.kind] !== undefined,
     },
@@ -181,13 +181,14 @@ export function brokenRules(
   request: CreateAppRequest,
   app: ExistingApp | undefined,
   { settings, watched }: Pick<PreflightSources, 'settings' | 'watched'>,
+  kept?: KeptApp,
 ): PreflightFinding[] {
   const { namespace } = request.ref;
   const defaults = app
     ? recordedDefaults(app.set)
     : defaultsFor(request.options, settings.defaults);
   return checkCompanyRules(request, {
-    current: app && readOptions(app),
+    current: app ? readOptions(app) : kept?.last,
     defaults: {
       ...defaults,
       labels: { ...settings.defaultMetadata?.labels, ...defaults.labels },

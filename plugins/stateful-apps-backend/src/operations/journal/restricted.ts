@@ -3,13 +3,19 @@ import {
   RepairRun,
   RestoreChanges,
 } from '@stateful-apps/backstage-plugin-common';
-import { withoutNames } from '@stateful-apps/engine/backups';
+import {
+  describeSelection,
+  describeSiblings,
+  HIDDEN_NAME,
+  Selection,
+  withCountsOnly,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Leftovers } from '@stateful-apps/engine/operations';
 
 /**
  * A note as the journal stores it. Its `text`, and so a run's `why`, reaches
- * the timeline, notifications and the audit log, so it only counts tokens,
- * locks and services. Their names are kept apart.
+ * the timeline, notifications and the audit log, so it only counts keys,
+ * tokens, locks and services. Their names are kept apart.
  */
 export interface JournalNote extends RepairNote {
   restricted?: {
@@ -30,7 +36,38 @@ export function notesOf({ steps }: Pick<RepairRun, 'steps'>): JournalNote[] {
   return steps.flatMap(({ notes }) => notes);
 }
 
-/** A run as the API returns it. */
+/** Whether a request, or an action, restores selected keys. */
+export function selectsKeys(it: object): it is Selection {
+  return 'backup' in it && ('keys' in it || 'prefix' in it);
+}
+
+/** Earlier releases stored the selection in the plan's sentences. */
+function withPresentWording({ request, plan }: RepairRun): RepairRun['plan'] {
+  if (request.repair !== 'restore' || !selectsKeys(request)) return plan;
+  const { keys, prefix } = request;
+  const name = prefix ?? keys?.[0];
+  const reword = <T extends { sentence: string }>(it: T): T => ({
+    ...it,
+    sentence: ['the keys under', 'all keys that start with', 'the key']
+      .reduce(
+        (text, lead) =>
+          text.replace(`${lead} "${name}"`, describeSelection(request)),
+        it.sentence,
+      )
+      .replace(
+        `The prefix does not end with "/", so it matches not only "${name}/" but also names such as "${name}2/".`,
+        describeSiblings(request) ?? '',
+      ),
+  });
+  const { steps, loss } = plan;
+  return {
+    ...plan,
+    steps: steps.map(reword),
+    ...(loss && { loss: reword(loss) }),
+  };
+}
+
+/** A run as the API returns it. Only `withoutSelection` hides the keys that its request names. */
 export function presentRun(run: RepairRun, showsNames: boolean): RepairRun {
   const named = new Map<string, string>();
   for (const { text, restricted } of notesOf(run)) {
@@ -41,11 +78,35 @@ export function presentRun(run: RepairRun, showsNames: boolean): RepairRun {
     why = why?.replace(text, () => withNames);
   }
   const present = ({ restricted, ...note }: JournalNote): RepairNote =>
-    showsNames && restricted?.text ? { ...note, text: restricted.text } : note;
-  return {
+    showsNames && restricted?.text
+      ? { ...note, text: restricted.text, countsOnly: note.text }
+      : note;
+  const presented = {
     ...run,
     ...(why && { why }),
-    ...(run.changes && !showsNames && { changes: withoutNames(run.changes) }),
+    plan: withPresentWording(run),
     steps: run.steps.map(step => ({ ...step, notes: step.notes.map(present) })),
+  };
+  return showsNames ? presented : withCountsOnly(presented);
+}
+
+/** Hides the selected keys in a run's request and actions, and omits the suggestions that repeat them. */
+export function withoutSelection({ next, ...run }: RepairRun): RepairRun {
+  const hide = <T extends object>(it: T): T =>
+    selectsKeys(it)
+      ? {
+          ...it,
+          keys: it.keys?.map(() => HIDDEN_NAME),
+          prefix: it.prefix && HIDDEN_NAME,
+        }
+      : it;
+  const steps = run.plan.steps.map(it =>
+    it.action ? { ...it, action: hide(it.action) } : it,
+  );
+  return {
+    ...run,
+    request: hide(run.request),
+    plan: { ...run.plan, steps },
+    ...(next && !next.some(selectsKeys) && { next }),
   };
 }

@@ -29,7 +29,7 @@ function rig() {
 afterEach(() => jest.restoreAllMocks());
 
 it.each([
-  [{ prefix: 'Both/' }, 'starts with "Both/"'],
+  [{ prefix: 'Both/' }, 'starts with the prefix'],
   [{ keys: ['both', 'live/'] }, 'any of the selected keys'],
 ])('refuses %j, which matches no key', async (selection, sentence) => {
   const plan = await rig().plan(selection);

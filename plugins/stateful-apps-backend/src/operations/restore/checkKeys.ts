@@ -12,6 +12,7 @@ import {
   SnapshotState,
 } from '@stateful-apps/engine/backups';
 import chunk from 'lodash/chunk';
+import groupBy from 'lodash/groupBy';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { ActionContext } from '../actions/ActionContext';
 import {
@@ -20,11 +21,12 @@ import {
   pickServer,
   runInLeader,
 } from './backupSource';
+import { noteWithNames } from './report';
 
 /** Consul's limit for one request to check permissions. */
 const BATCH = 64;
 
-const MAX_NAMED = 5;
+const MAX_CAUSES = 5;
 
 /** The keys that must change to match the backup. */
 export interface KeyPlan {
@@ -51,14 +53,14 @@ export function planKeys(saved: SnapshotState, live: SnapshotState): KeyPlan {
 export function describeEmptySelection({ prefix }: KeySelection): string {
   return prefix === undefined
     ? 'Neither the backup nor the cluster has any of the selected keys. Check their names, which are case-sensitive.'
-    : `No key in the backup or in the cluster starts with "${prefix}". Check the prefix, which is case-sensitive.`;
+    : 'No key in the backup or in the cluster starts with the prefix, which is case-sensitive. Check its spelling.';
 }
 
 /**
  * Plans a restore of selected keys, and proves that Consul can take each
  * change. Changes nothing.
  *
- * @throws Error that names the keys that cannot be restored, and why.
+ * @throws Error that says why keys cannot be restored. A restricted note names them.
  */
 export async function checkKeys(
   context: ActionContext,
@@ -100,11 +102,17 @@ export async function checkKeys(
   }
   const refused = keys.filter(key => causes.has(key));
   if (refused.length > 0) {
-    const named = refused
-      .slice(0, MAX_NAMED)
-      .map(key => `${JSON.stringify(key.slice(0, 200))}: ${causes.get(key)}.`);
+    const byCause = Object.entries(groupBy(refused, key => causes.get(key)));
     throw new Error(
-      `Selected keys that cannot be restored: ${refused.length}. ${named.join(' ')} Select other keys, or restore the whole backup.`,
+      await noteWithNames(context, count =>
+        [
+          `Selected keys that cannot be restored: ${refused.length}.`,
+          ...byCause
+            .slice(0, MAX_CAUSES)
+            .map(([cause, names]) => `${count(names)}: ${cause}.`),
+          'Select other keys, or restore the whole backup.',
+        ].join(' '),
+      ),
     );
   }
   const changes = compareState(saved, live, selection);

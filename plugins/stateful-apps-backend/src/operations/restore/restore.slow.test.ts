@@ -151,7 +151,7 @@ describe('restoring a backup', () => {
       `repair=restore&backup=${backup}&prefix=Shop/`,
     );
     expect(refused.status).toBe(409);
-    expect(refused.body.error.message).toContain('starts with "Shop/"');
+    expect(refused.body.error.message).toContain('starts with the prefix');
 
     const run = await restore(backup, { prefix: 'shop/' });
     expect(run).toMatchObject({

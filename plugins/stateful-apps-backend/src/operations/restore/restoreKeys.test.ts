@@ -56,7 +56,7 @@ describe('a restore of selected keys', () => {
       rigOf(backup, live).perform({ ...RESTORE, type: 'check-restore' });
     const [other, key] = [keyRecord('K/a', 'x'), keyRecord('k/a', 'x')];
     await expect(check([other], [other])).rejects.toThrow(
-      'No key in the backup or in the cluster starts with "k/".',
+      'No key in the backup or in the cluster starts with the prefix',
     );
     for (const sides of [
       [[key], [key]],

@@ -1,4 +1,9 @@
-import { KeyLimits } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  cleanText,
+  HIDDEN_NAME,
+  KeyLimits,
+  listSome,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
@@ -42,10 +47,18 @@ export const restoreKeys: ActionHandler<'restore-keys'> = async (
     deletes: plan.deletes.size,
   };
   if (!begun) {
-    await context.note(
-      `Keys to write: ${planned.writes}. Keys to delete: ${planned.deletes}.`,
-      { code: 'restore-compared', restricted: { changes, keyCounts: planned } },
+    const text = `Keys to write: ${planned.writes}. Keys to delete: ${planned.deletes}.`;
+    const selected = listSome(
+      (keys ?? [prefix!]).map(it => cleanText(it, 300)),
     );
+    await context.note(text, {
+      code: 'restore-compared',
+      restricted: {
+        text: `${text} Selected: ${selected}.`,
+        changes,
+        keyCounts: planned,
+      },
+    });
   }
 
   // Keys that were locked after the first comparison.
@@ -75,9 +88,12 @@ export const restoreKeys: ActionHandler<'restore-keys'> = async (
     }
   } catch (error) {
     if (mustRetry(context, error)) throw error;
-    throw new Error(
-      `${errorSentence(error)} ${counts()} Keys not restored: ${left()}.`,
-    );
+    const named = errorSentence(error);
+    // Consul quotes the key of a write that it rejects.
+    const text = named.replace(/".*"/s, `"${HIDDEN_NAME}"`);
+    if (text !== named)
+      await context.note(text, { restricted: { text: named } });
+    throw new Error(`${text} ${counts()} Keys not restored: ${left()}.`);
   }
   if (done('writes') + done('deletes') === 0)
     await context.note('No key was changed.', { code: 'keys-unchanged' });

@@ -38,8 +38,8 @@ export const verifyRestore: ActionHandler<'verify-restore'> = async (
   );
   const live = await digestLive(context);
   const { counts } = expected;
-  const describe = (namesOnlyKeys: boolean) => {
-    const options = { restoredAtIndex, namesOnlyKeys };
+  const describe = (withNames: boolean) => {
+    const options = { restoredAtIndex, withNames };
     const result = compareRestored(expected, live, options);
     const sentences = result.isMatch
       ? [
@@ -49,8 +49,8 @@ export const verifyRestore: ActionHandler<'verify-restore'> = async (
       : ['The cluster does not match the backup.', ...result.problems];
     return { isMatch: result.isMatch, text: sentences.join(' ') };
   };
-  const { isMatch, text } = describe(true);
-  const named = describe(false).text;
+  const { isMatch, text } = describe(false);
+  const named = describe(true).text;
   if (isMatch) await checkRepairToken(context);
   if (named !== text) await context.note(text, { restricted: { text: named } });
   if (!isMatch) throw new Error(text);
@@ -109,6 +109,10 @@ async function verifyKeys(
     return `Selected keys that match the backup: ${matching}.`;
   }
   throw new UnfinishedError(
-    `Selected keys that differ from the backup again: ${differing.length}, such as "${differing[0]}". Check whether a client writes them.`,
+    await noteWithNames(
+      context,
+      count =>
+        `Selected keys that differ from the backup again: ${count(differing)}. Check whether a client writes them.`,
+    ),
   );
 }

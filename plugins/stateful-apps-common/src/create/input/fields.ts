@@ -271,7 +271,13 @@ export const createFields = {
   useDefaults: z
     .boolean()
     .describe(
-      'Whether `render` adds the configured defaults, labels and annotations, and pulls Git’s image only if it is absent. Set it for a new app, and keep that value. Required if any are configured. `apply` always adds them to a new app.',
+      'Whether `render` adds the configured defaults, labels and annotations. Set it for a new app, and keep that value. Required if any are configured. `apply` always adds them to a new app.',
+    )
+    .optional(),
+  protectClaims: z
+    .boolean()
+    .describe(
+      'Whether `render` protects the PVCs from Argo CD’s pruning. Set it for a new app, and keep that value, because PVC templates are immutable. Required to render an app with PVCs. `apply` always protects a new app.',
     )
     .optional(),
   ifExists: fields.ifExists.optional(),

@@ -147,7 +147,7 @@ export const nginxInputSchema: z.ZodType<NginxInput> = z
     gitLfs: z
       .boolean()
       .describe(
-        'Whether `render` writes a clone script that supports Git LFS. Setting it for a deployed app replaces its pods. Required to render pages from Git. `apply` always gives a new app that script.',
+        'Whether `render` writes a clone script that supports Git LFS, and pulls Git’s image only if it is absent. Setting it for a deployed app replaces its pods. Required to render pages from Git. `apply` always does both for a new app.',
       )
       .optional(),
     overwritePages: z

@@ -18,7 +18,7 @@ const SHOWN = 20;
 
 const NO_SETTINGS = [
   ...['cluster', 'namespace', 'name', 'entityRef', 'entity', 'expectedOwner'],
-  ...['mode', 'targetPath', 'useDefaults', 'gitLfs'],
+  ...['mode', 'targetPath', 'useDefaults', 'gitLfs', 'protectClaims'],
   ...['ifExists', 'overwritePages'],
 ];
 

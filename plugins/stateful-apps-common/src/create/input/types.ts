@@ -29,6 +29,8 @@ export interface CreateInput extends PodOptions {
   targetPath?: string;
   /** Whether `render` adds the configured defaults. Required if there are any. */
   useDefaults?: boolean;
+  /** Whether `render` protects the PVCs from Argo CD's pruning. Required if the app has PVCs. */
+  protectClaims?: boolean;
   /** What to do if the StatefulSet exists. Default: `update`. */
   ifExists?: 'update' | 'refuse';
   /** Names of Secrets in the namespace with credentials for the registry. */

@@ -18,6 +18,7 @@ type Varied<T> = Required<{
       | 'name'
       | 'mode'
       | 'useDefaults'
+      | 'protectClaims'
       | 'targetPath'
       | 'entityRef'
       | 'entity'

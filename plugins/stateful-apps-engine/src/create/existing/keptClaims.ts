@@ -7,10 +7,12 @@ import {
   CreateAppRequest,
   fill,
   HTML_VOLUMES,
+  isGiven,
+  isProtected,
   LABEL_GOSSIP_KEY,
   nginxInputSchema,
-  NOT_PRUNED,
   POD_OPTIONS,
+  protectClaims,
   setOf,
 } from '../../common';
 
@@ -28,15 +30,16 @@ const UNRECORDED: readonly string[] = [
   ...POD_OPTIONS,
 ];
 
-/** The default of the releases that recorded no settings. Their data may be from any of its patches. */
-export const UNRECORDED_CONSUL_IMAGE = 'hashicorp/consul:1.22';
-
-/** What the PVCs and Secrets of a deleted app show of it. */
+/** What is known of a deleted app. */
 export interface KeptApp {
   /** In the form of a create action's input. */
   settings: Partial<ConsulInput>;
-  /** False for a rendered app, and for one from a release that recorded no settings. */
-  isRecorded: boolean;
+  /** Its settings at its deletion, if this plugin deleted it. */
+  last?: AppOptions;
+  /** The settings that its data, clients or backups depend on, and that nothing shows reliably. */
+  unknown: string[];
+  /** False for an app from a release that did not mark its PVCs. */
+  isMarked: boolean;
 }
 
 /** Gives a new app's PVCs their protection from Argo CD, and its settings. */
@@ -44,8 +47,8 @@ export function markClaims(manifests: AppManifests, options: AppOptions): void {
   const recorded = Object.entries(options).filter(
     ([name]) => !UNRECORDED.includes(name),
   );
+  protectClaims(manifests);
   const annotations = {
-    ...NOT_PRUNED,
     [ANNOTATION_CREATED_WITH]: JSON.stringify(Object.fromEntries(recorded)),
   };
   for (const claim of setOf(manifests).spec!.volumeClaimTemplates ?? [])
@@ -86,12 +89,16 @@ function readRecord(
 /**
  * The deleted app whose PVCs a request would mount, if there is one.
  *
- * @param left - Its PVCs, from `filledClaims`, and the names of its Secrets.
+ * @param left - Its PVCs, from `filledClaims`, the names of its Secrets, and its settings at its deletion.
  * @param defaultClass - The cluster's default StorageClass, which a template need not name.
  */
 export function describeKeptApp(
   request: CreateAppRequest,
-  left: { claims: PersistentVolumeClaim[]; secrets: string[] },
+  left: {
+    claims: PersistentVolumeClaim[];
+    secrets: string[];
+    last?: AppOptions;
+  },
   defaultClass?: string,
 ): KeptApp | undefined {
   const { ref, options, given } = request;
@@ -114,12 +121,20 @@ export function describeKeptApp(
     tls: hasSecret('tls') || hasSecret('ca') || record?.tls === true,
     acls: hasSecret('acl') || record?.acls === true,
   };
+  const last = left.last?.kind === options.kind ? left.last : undefined;
+  const count = isConsul ? 'servers' : 'replicas';
+  const known: Record<string, unknown> = last
+    ? lastSettings(request, last)
+    : { ...record, ...shown };
   return {
-    isRecorded: record !== undefined,
+    isMarked:
+      record !== undefined ||
+      claims.some(it => isProtected(it.metadata?.annotations)),
+    last,
+    unknown: shown && !last ? unknownSettings(record, shown) : [],
     settings: {
-      ...record,
-      ...shown,
-      [isConsul ? 'servers' : 'replicas']: claims.length,
+      ...known,
+      [count]: known[count] || claims.length,
       [field]: {
         type: 'claim',
         storageClass:
@@ -129,4 +144,26 @@ export function describeKeptApp(
       },
     },
   };
+}
+
+/** The pages are on the PVCs, and `minQuorum` suits only the last number of servers. */
+function lastSettings(request: CreateAppRequest, last: AppOptions) {
+  const omitted = [
+    'html',
+    ...(isGiven(request, 'servers') ? ['minQuorum'] : []),
+  ];
+  return Object.fromEntries(
+    Object.entries(last).filter(([name]) => !omitted.includes(name)),
+  );
+}
+
+/** The record on the PVCs misses every upgrade and change of schedule. A missing Secret may have been deleted. */
+function unknownSettings(
+  record: Partial<ConsulInput> | undefined,
+  shown: { tls: boolean; acls: boolean },
+): string[] {
+  if (record)
+    return ['image', ...(record.backupSchedule ? ['backupSchedule'] : [])];
+  const security = (['tls', 'acls'] as const).filter(name => !shown[name]);
+  return ['image', 'datacenter', ...security];
 }

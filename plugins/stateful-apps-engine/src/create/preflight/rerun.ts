@@ -123,6 +123,15 @@ function versionFindings(
   return sentence ? [{ check: 'image', level, sentence, next }] : [];
 }
 
+function askFor(missing: string[]): PreflightFinding {
+  return {
+    check,
+    level: 'refusal',
+    sentence: `${missing.join(', ')}: required to recreate the cluster over its PVCs, because its last settings are not recorded. Another version may not read the data, and other settings can expose it or lock out its clients.`,
+    next: `Set the values that it last had.${missing.includes('datacenter') ? ' The default datacenter is `dc1`.' : ''}`,
+  };
+}
+
 /** A deleted cluster's clients depend on these settings, and its data on the version. */
 function keptFindings({ request, kept }: PreflightFacts): PreflightFinding[] {
   const { options } = request;
@@ -133,8 +142,13 @@ function keptFindings({ request, kept }: PreflightFacts): PreflightFinding[] {
     sentence,
     next,
   });
+  const missing = kept.unknown.filter(name => !isGiven(request, name));
+  if (missing.length > 0) return [askFor(missing)];
   const findings = (['tls', 'acls'] as const)
-    .filter(name => options[name] !== kept.settings[name])
+    .filter(
+      name =>
+        !kept.unknown.includes(name) && options[name] !== kept.settings[name],
+    )
     .map(name =>
       warning(
         `This changes ${name} from ${kept.settings[name]} to ${options[name]} for the deleted cluster's clients.`,
@@ -148,9 +162,22 @@ function keptFindings({ request, kept }: PreflightFacts): PreflightFinding[] {
     findings.push(
       warning(
         `The cluster is recreated over its PVCs, with ${assumed.join(', ')}.`,
-        'If it last had other values, such as after an upgrade, set them. An older Consul may not read the data.',
+        kept.last
+          ? 'Omitted inputs have the values that it last had.'
+          : 'If you changed any setting after its creation, set it again.',
       ),
     );
+  const from = kept.last && versionInTag(kept.last.image);
+  const to = versionInTag(options.image);
+  const sentence =
+    from &&
+    to &&
+    options.image !== kept.last?.image &&
+    (whyNotVersionStep(from, to) ?? whyNewLicense(from, to));
+  const next =
+    "Omit `image` to keep the last one, then use Upgrade Consul on the app's tab.";
+  if (sentence)
+    findings.push({ check: 'image', level: 'refusal', sentence, next });
   return findings;
 }
 

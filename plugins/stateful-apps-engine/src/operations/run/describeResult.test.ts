@@ -58,8 +58,8 @@ describe('the result of a restore of selected keys', () => {
 describe('the caveats of a restore', () => {
   it.each([
     [{}, 'all data'],
-    [{ keys: ['a$&b'] }, 'the key "a$&b"'],
-    [{ prefix: 'shop' }, 'all keys that start with "shop"'],
+    [{ keys: ['a$&b'] }, 'the selected key'],
+    [{ prefix: 'shop' }, 'all keys that start with the selected prefix'],
   ])('state the loss of %j once, in the past tense', (selection, what) => {
     expect(caveatsOfRun(restored({ selection }))).toEqual([
       `The restore replaced ${what} with the state of ${AT}, so any later changes were lost.`,

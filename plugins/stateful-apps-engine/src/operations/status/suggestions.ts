@@ -10,8 +10,9 @@ import {
   RepairRequest,
   RepairRun,
   startedChanges,
+  stepOf,
 } from '../../common';
-import { repeatOf } from '../planners/finish/unfinished';
+import { repeatOf, repeatOrUndo } from '../planners/finish/unfinished';
 import { planRepair } from '../planRepair';
 
 /** The operation that answers a reason of an app or a replica. */
@@ -134,6 +135,8 @@ export function suggestAfterRun(
 ): RepairRequest[] {
   if (run.state === 'running' || run.state === 'done') return [];
   const { repair } = run.request;
+  if (view.operation?.id === run.id && stepOf(run, 'restore-keys')?.startedAt)
+    return repeatOrUndo(run);
   // A quorum repair applies only while the status asks for it.
   const canRepeat =
     run.state === 'stopped' &&

@@ -19,6 +19,7 @@ import { isRecovery, isUnrestored } from '../../steps/progress';
 import { patchCommand, selectorPatch } from '../../steps/writes/requests';
 import { hasLeftPartition } from '../../steps/writes/setChanges';
 import { awaitsHandBack } from '../shared/storageSteps';
+import { isPartial } from '../restore/restoreSteps';
 
 /** A change that a run left behind, and the way to finish or revert it. */
 export type Leftover = Required<
@@ -238,15 +239,25 @@ function partialRestore(
     next: {
       sentence: `Restore again${
         safetyBackup ? ', or undo the restore with its safety backup' : ''
-      }. To keep the data as it is, run the command.`,
+      }.${isPartial(request) ? ' Open the restore in History to do so.' : ''} To keep the data as it is, run the command.`,
       command: acceptLossCommand(inputs.statefulSet),
-      requests: [
-        repeatOf(request),
-        ...(safetyBackup ? [{ ...request, backup: safetyBackup }] : []),
-      ],
+      // Every viewer reads the status, so only the run offers requests that name keys.
+      ...(!isPartial(request) && { requests: repeatOrUndo(run) }),
     },
     evidence: [],
   };
+}
+
+/** The requests that repeat and undo a restore. */
+export function repeatOrUndo({
+  request,
+  safetyBackup,
+}: RepairRun): RepairRequest[] {
+  if (request.repair !== 'restore') return [];
+  return [
+    repeatOf(request),
+    ...(safetyBackup ? [{ ...request, backup: safetyBackup }] : []),
+  ];
 }
 
 /** A volume that a restore or a rescue has reserved, and that lacks its PVC or its reclaim policy. */

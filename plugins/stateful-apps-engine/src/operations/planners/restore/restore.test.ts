@@ -108,8 +108,10 @@ describe('planRestore', () => {
   it('says that a prefix without a slash matches more than a folder', () => {
     const lossOf = (prefix: string) =>
       planRestore(healthy, { ...request, prefix }, backup())!.loss!.sentence;
-    expect(lossOf('app')).toMatch(/keys that start with "app".*"app2\/"/);
-    expect(lossOf('app/')).toContain('the keys under "app/"');
+    expect(lossOf('app')).toMatch(
+      /keys that start with the selected prefix.*other folders/,
+    );
+    expect(lossOf('app/')).toContain('the keys under the selected prefix');
     expect(lossOf('app/')).not.toContain('app2');
   });
 

@@ -58,14 +58,14 @@ describe('add-storage', () => {
   });
 
   it.each([[NOT_PRUNED], [undefined]])(
-    "gives a created app's PVCs its protection from pruning: %j",
+    'protects the PVCs of an applied or a rendered app from pruning: %j',
     annotations => {
       const inputs = consul();
       Object.assign(inputs.statefulSet, {
         labels: { [LABEL_MANAGED_BY]: MANAGED_BY },
         annotations: { ...annotations },
       });
-      expect(storageOf(inputs)!.annotations).toEqual(annotations);
+      expect(storageOf(inputs)!.annotations).toEqual(NOT_PRUNED);
     },
   );
 

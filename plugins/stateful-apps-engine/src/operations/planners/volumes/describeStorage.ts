@@ -4,7 +4,6 @@ import {
   ANNOTATION_OWNER,
   AppInputs,
   gossipSecret,
-  isProtected,
   LABEL_GOSSIP_KEY,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
@@ -47,7 +46,7 @@ function ownershipOf(
     annotations: {
       ...pick(set.annotations, [ANNOTATION_ENTITY, ANNOTATION_OWNER]),
       // The instance label would otherwise let Argo CD prune the data.
-      ...(isProtected(set.annotations) && NOT_PRUNED),
+      ...NOT_PRUNED,
     },
   };
 }

@@ -1,0 +1,23 @@
+import { presentRun, withoutSelection } from './restricted';
+
+it.each([
+  [{ prefix: 'marked/' }, 'the keys under "marked/".'],
+  [{ keys: ['marked'] }, 'the key "marked".'],
+  [
+    { prefix: 'marked' },
+    'all keys that start with "marked". The prefix does not end with "/", so it matches not only "marked/" but also names such as "marked2/".',
+  ],
+])(
+  'hides %j in the plan that an earlier release stored',
+  (selection, sentence) => {
+    const action = { type: 'restore-keys', backup: 'b', ...selection };
+    const run: any = {
+      request: { repair: 'restore', backup: 'b', ...selection },
+      plan: { steps: [{ sentence, action }], loss: { sentence } },
+      steps: [],
+    };
+    expect(
+      JSON.stringify(withoutSelection(presentRun(run, false))),
+    ).not.toContain('marked');
+  },
+);

@@ -1,0 +1,29 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  findOperation,
+  OperationDefinition,
+  parseImage,
+  resolveImage,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { consulImage } from '@stateful-apps/engine/operations';
+
+/** Whether a request requires a permission besides that to execute operations. */
+export function requires(
+  { repair }: RepairRequest,
+  permission: OperationDefinition['permissions'][number],
+): boolean {
+  if (repair === 'restore') return permission === 'restore';
+  return findOperation(repair)?.permissions.includes(permission) ?? false;
+}
+
+/** Whether a request only chooses another tag of the running image. */
+export function keepsRepository(
+  request: RepairRequest,
+  inputs: AppInputs | undefined,
+): boolean {
+  const running = inputs && consulImage(inputs);
+  if (!running || !('image' in request)) return false;
+  const wanted = resolveImage(request.image, running);
+  return parseImage(running).repository === parseImage(wanted).repository;
+}
