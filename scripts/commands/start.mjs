@@ -11,10 +11,11 @@ import { checkPorts } from '../lib/ports.mjs';
 import { readOptions, readPort } from '../lib/readOptions.mjs';
 import { say } from '../lib/say.mjs';
 import { shellWord } from '../lib/shellWord.mjs';
+import { firstRun } from '../stack/firstRun.mjs';
 import { kubeconfigClusters } from '../stack/kubeconfigClusters.mjs';
-import { practiceClusters } from '../stack/practiceClusters.mjs';
 import { startApp } from '../stack/startApp.mjs';
 import { startBackend } from '../stack/startBackend.mjs';
+import { stopIfKilled } from '../stack/stopIfKilled.mjs';
 import { waitUntilReady } from '../stack/waitUntilReady.mjs';
 import { whileRunning } from '../stack/whileRunning.mjs';
 import { writeConfig } from '../stack/writeConfig.mjs';
@@ -63,30 +64,29 @@ export default async function start(args) {
   const contexts = options['current-context']
     ? [loadCurrentContext(file ? [file] : kubeconfigFiles())]
     : file && loadContexts(file, say);
-  const { clusters, programs, kubeconfig } = contexts
-    ? await kubeconfigClusters(contexts)
-    : await practiceClusters({
-        folder,
-        port: 0,
-        // The database identifies apps by StatefulSet UID. A new seed gives
-        // each run new UIDs.
-        options: [`--seed=${Date.now()}`],
-      });
+  const {
+    clusters,
+    programs,
+    kubeconfig,
+    databaseFolder = join(folder, 'database'),
+  } = contexts ? await kubeconfigClusters(contexts) : await firstRun(folder);
   const configFile = join(folder, 'app-config.local-clusters.yaml');
   const urls = writeConfig(configFile, {
     appPort,
     backendPort,
-    databaseFolder: join(folder, 'database'),
+    databaseFolder,
     clusters,
   });
   say('starting backend and app');
   const quiet = !options.verbose;
   const backend = startBackend({ configFile, watch: true, quiet });
-  const ended = whileRunning({
+  const running = {
     ...programs,
     'The backend': backend,
     'The app': startApp({ configFile, quiet }),
-  });
+  };
+  stopIfKilled(Object.values(running));
+  const ended = whileRunning(running);
   try {
     await waitUntilReady(urls, backend, ended);
     process.stdout.write(summary(urls, kubeconfig));

@@ -79,6 +79,19 @@ test(
   },
 );
 
+test('npm start has a Protected app', PATIENCE, async ({ signal }) => {
+  const ask = await signIn(started.backendUrl, signal);
+  let items = [];
+  while (items.length === 0) {
+    await sleep(250, undefined, { signal });
+    ({ items } = await ask('/apps?protection=protected'));
+  }
+  assert.deepEqual(
+    items.map(({ id }) => id),
+    ['practice/course/consul-persistent'],
+  );
+});
+
 test('npm start prints the kubeconfig and the tutorial, and no routine log', () => {
   const output = stripVTControlCharacters(started.lines.join('\n'));
   const [, summary] = output.split(/^ready: /m);
@@ -103,7 +116,7 @@ test(
 );
 
 test('npm start keeps its database in files', () => {
-  const file = join(started.folder, 'database', 'catalog.sqlite');
+  const file = join(started.folder, 'practice-database', 'catalog.sqlite');
   assert.equal(readFileSync(file).toString('latin1', 0, 13), 'SQLite format');
 });
 

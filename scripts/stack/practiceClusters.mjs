@@ -44,7 +44,7 @@ export async function practiceClusters({ folder, port, options }) {
   };
 }
 
-/** Backups outlive a run, so their key does too. `age -d -i` reads the file. */
+/** Downloaded backups outlive a run, so their key does too. `age -d -i` reads the file. */
 async function backupKey(file) {
   if (!existsSync(file)) {
     writeFileSync(file, `${await generateX25519Identity()}\n`, { mode: 0o600 });

@@ -97,7 +97,7 @@ function backupsConfig(clusters) {
   return {
     enabled: true,
     keys: [key],
-    // Each run has new StatefulSets, and the backups of earlier ones never expire.
+    // The tutorial starts with an unprotected Consul.
     schedule: 'off',
     store: { type: 'local', directory },
     clusters: backedUp.map(({ name, backup }) => ({
