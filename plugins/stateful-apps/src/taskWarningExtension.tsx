@@ -1,7 +1,8 @@
 import { AppRootElementBlueprint } from '@backstage/frontend-plugin-api';
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useEffect } from 'react';
 import { useLocation } from 'react-router-dom';
 import { ScopedStyles } from './components/ScopedStyles';
+import { pauseStreamsWhileVisible } from './live/StreamSlots';
 
 const TaskWarning = lazy(async () => ({
   default: (await import('./features/scaffolder/TaskWarning')).TaskWarning,
@@ -12,6 +13,8 @@ const TASK_PATH = /\/tasks\/([\da-f-]{36})\/?$/;
 
 function OnTaskPage() {
   const taskId = TASK_PATH.exec(useLocation().pathname)?.[1];
+  // A visible task's page holds five of the browser's six HTTP/1.1 connections.
+  useEffect(() => (taskId ? pauseStreamsWhileVisible() : undefined), [taskId]);
   if (!taskId) return null;
   return (
     <Suspense>

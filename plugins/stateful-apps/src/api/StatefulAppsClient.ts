@@ -48,7 +48,7 @@ import {
   repairPlanQuery,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { createBackupsApi } from './createBackupsApi';
-import { withDeadline } from './deadline';
+import { pauseStreamsIfStalled, withDeadline } from './deadline';
 import {
   AppListQuery,
   BackupsApi,
@@ -78,7 +78,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     const { discoveryApi, fetchApi } = options;
     this.#api = new ApiClient(async (path, init) => {
       const baseUrl = await discoveryApi.getBaseUrl('stateful-apps');
-      return fetchApi.fetch(`${baseUrl}${path}`, init);
+      return pauseStreamsIfStalled(fetchApi.fetch(`${baseUrl}${path}`, init));
     });
     this.backups = createBackupsApi(this.#api);
   }

@@ -1,6 +1,22 @@
+import { pauseStreams } from '../live/StreamSlots';
 import { RequestOptions } from './StatefulAppsApi';
 
 const LIMIT_SECONDS = 20;
+const STALL_MS = 10_000;
+
+/**
+ * A request may be waiting for a connection that a stream holds, while that
+ * stream keeps the page "live". So a stalled request pauses the streams: it can
+ * then start, or else the polling that replaces them fails visibly.
+ */
+export async function pauseStreamsIfStalled<T>(answer: Promise<T>): Promise<T> {
+  const timer = setTimeout(pauseStreams, STALL_MS);
+  try {
+    return await answer;
+  } finally {
+    clearTimeout(timer);
+  }
+}
 
 /**
  * Fails a request for a status if the backend hangs. The page would otherwise

@@ -2,6 +2,7 @@ import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { LiveFollower } from './LiveFollower';
 import { LiveSource, Loaded } from './LiveSource';
 import { liveReducer, LiveState } from './LiveState';
+import { pauseStreams } from './StreamSlots';
 
 type Message =
   | { type: 'data'; data: string; revision: number; lagMs: number }
@@ -135,6 +136,14 @@ describe('LiveFollower', () => {
     await clock.advance(0);
     expect(state).toMatchObject({ status: 'live', data: 'second' });
     expect(source.loads).toBe(1);
+  });
+
+  it('closes its stream when the streams are paused', async () => {
+    await follow();
+    const { signal } = last();
+    pauseStreams();
+    localStorage.clear();
+    expect(signal.aborted).toBe(true);
   });
 
   it('dates the data by the last heartbeat', async () => {

@@ -62,7 +62,7 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
       await whenVisible(visibility, signal);
       const { controller: turn, release } = childController(signal);
       const unsubscribe = visibility.onChange(() => turn.abort());
-      const wait = await this.#attempt(turn.signal);
+      const wait = await this.#attempt(turn);
       await clock.sleep(wait, turn.signal);
       unsubscribe();
       release();
@@ -107,11 +107,14 @@ export class LiveFollower<TData, TMessage extends { revision: number }> {
    * Makes one attempt. Returns the milliseconds to wait before the next
    * attempt.
    */
-  async #attempt(signal: AbortSignal): Promise<number> {
+  async #attempt(turn: AbortController): Promise<number> {
+    const { signal } = turn;
     const { source, clock } = this.#options;
     const { changes } = source;
     const mayStream = changes && clock.now() >= this.#pollUntil;
-    const leaveSlot = mayStream ? this.#slots.take() : undefined;
+    const leaveSlot = mayStream
+      ? this.#slots.take(() => turn.abort())
+      : undefined;
     try {
       if (changes && leaveSlot) {
         if (!this.#known) await this.#load(signal, 'stream');

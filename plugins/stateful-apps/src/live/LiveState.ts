@@ -1,6 +1,6 @@
 /**
  * How the data arrives: by stream, by polling because no stream gets through,
- * or by polling because the page's stream slots are all taken (`queued`).
+ * or by polling because no stream slot is free (`queued`).
  */
 export type Transport = 'stream' | 'polling' | 'queued';
 

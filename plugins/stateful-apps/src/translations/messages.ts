@@ -67,7 +67,7 @@ export const messages = {
     pollingWhy:
       'The event stream is not getting through, so the page polls. The usual cause is a proxy that buffers responses.',
     queuedWhy:
-      'Other live views on this page use up the browser’s connections. Collapse one of them to make this view live.',
+      'Other live views or a task’s page use up the browser’s connections. Close one of them to make this view live.',
     asOf: 'as of {{age}} ago',
     old: 'data from {{age}} ago, no newer data from the cluster',
     stale: 'last seen {{age}} ago, reconnecting',
