@@ -14,6 +14,18 @@ app:
     - app/routes:
         config:
           redirects: [{ from: /, to: /stateful-apps }]
+    - page:home:
+        config:
+          defaultConfig:
+            - {
+                component: MyStatefulApps,
+                column: 0,
+                row: 0,
+                width: 12,
+                height: 6,
+              }
+    # It calls a server on the internet.
+    - home-page-widget:home/random-joke: false
     # Show both as top-level tabs, and put the card first on the overview.
     - entity-content:stateful-apps:
         config:

@@ -1,12 +1,9 @@
 # Catalog entities for the sample apps of the practice cluster.
-# The catalog accepts only absolute links, so these assume the default port.
 apiVersion: backstage.io/v1alpha1
 kind: System
 metadata:
   name: course
   description: Sample stateful apps on the practice cluster
-  links:
-    - { title: Tutorial, url: 'http://localhost:3000/tutorial', icon: docs }
 spec:
   owner: guests
 ---
@@ -20,8 +17,6 @@ metadata:
     stateful-apps.io/statefulset: course/web
     backstage.io/kubernetes-namespace: course
     backstage.io/kubernetes-label-selector: app=web
-  links:
-    - { title: Tutorial, url: 'http://localhost:3000/tutorial', icon: docs }
 spec:
   type: service
   lifecycle: production
@@ -38,8 +33,6 @@ metadata:
     stateful-apps.io/statefulset: course/consul
     backstage.io/kubernetes-namespace: course
     backstage.io/kubernetes-label-selector: app=consul
-  links:
-    - { title: Tutorial, url: 'http://localhost:3000/tutorial', icon: docs }
 spec:
   type: service
   lifecycle: production
@@ -56,8 +49,6 @@ metadata:
     stateful-apps.io/statefulset: course/consul-persistent
     backstage.io/kubernetes-namespace: course
     backstage.io/kubernetes-label-selector: app=consul-persistent
-  links:
-    - { title: Tutorial, url: 'http://localhost:3000/tutorial', icon: docs }
 spec:
   type: service
   lifecycle: production

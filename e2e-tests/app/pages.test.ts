@@ -11,6 +11,7 @@ interface Visit {
 
 const VISITS: Visit[] = [
   { path: '/', shows: /of \d+ apps/ },
+  { path: '/home', shows: /^My stateful apps$/ },
   { path: '/catalog', shows: /^Consul with volumes$/ },
   { path: '/stateful-apps', shows: /of \d+ apps/ },
   { path: '/stateful-apps/setup', shows: /^Cluster practice$/ },
@@ -123,4 +124,17 @@ test('the list above covers every sidebar page and its tabs', async ({
     const [, ...others] = await pathsOf(tabs);
     expect(visited).toEqual(expect.arrayContaining(others));
   }
+});
+
+test("the manual's link to the upgrade script leads to the file", async ({
+  open,
+  page,
+  baseURL,
+}) => {
+  await open('/docs/node-upgrade');
+  const url = `${baseURL}/manual/upgrade-nodes.sh`;
+  await expect(
+    page.getByRole('link', { name: /^The upgrade script/ }),
+  ).toHaveAttribute('href', url);
+  expect(await (await page.request.get(url)).text()).toMatch(/^#!/);
 });

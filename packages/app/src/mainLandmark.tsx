@@ -6,6 +6,7 @@ import {
 /** Backstage pages that have no main landmark. All other pages have one. */
 const WITHOUT_LANDMARK = new Set([
   'page:catalog',
+  'page:home',
   'page:notifications',
   'page:search',
   'sub-page:scaffolder/actions',

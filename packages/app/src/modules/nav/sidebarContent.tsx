@@ -15,7 +15,7 @@ import SearchIcon from '@material-ui/icons/Search';
 import { NotificationsItem } from './NotificationsItem';
 import { SidebarLogo } from './SidebarLogo';
 
-/** The sidebar: the catalog and the stateful apps first, every other page below. */
+/** The sidebar: home, the catalog and the stateful apps first, every other page below. */
 export const sidebarContent = NavContentBlueprint.make({
   params: {
     component: ({ navItems }) => {
@@ -33,6 +33,7 @@ export const sidebarContent = NavContentBlueprint.make({
           </SidebarGroup>
           <SidebarDivider />
           <SidebarGroup label="Menu" icon={<MenuIcon />}>
+            {nav.take('page:home')}
             {nav.take('page:catalog')}
             {nav.take('page:stateful-apps')}
             {nav.take('page:scaffolder')}

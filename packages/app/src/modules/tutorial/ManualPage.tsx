@@ -41,7 +41,9 @@ async function loadPage(page: string): Promise<string> {
   return text
     .replace(/```\w+/g, '```')
     .replace(/\]\((?!\w+:)([^)\s]+)\)/g, (_, target) => {
-      const { pathname, hash } = new URL(target, url);
+      const { href, pathname, hash } = new URL(target, url);
+      // The router would take a file's path for a page of the app.
+      if (!pathname.endsWith('.md')) return `](${href})`;
       return `](${pathname.replace(/^\/manual(.*)\.md$/, '/docs$1')}${hash})`;
     });
 }
