@@ -10,30 +10,26 @@ const PHONE = { width: 390, height: 844 };
 
 test.afterAll(() => ClusterApi.create().removeSchedule('course', 'web'));
 
-test("the fleet's dialog says what the storage lacks, and saves nothing", async ({
+test('the fleet says what the storage lacks, and offers a schedule only where it can work', async ({
   open,
   page,
   expectAccessible,
 }) => {
-  const dialog = page.getByRole('dialog');
-  const save = dialog.getByRole('button', { name: 'Save' });
+  const save = page.getByRole('dialog').getByRole('button', { name: 'Save' });
   const row = page.getByRole('row').filter({
     has: page.getByRole('link', { name: 'web', exact: true }),
   });
+  const button = row.getByRole('button', { name: 'Set a schedule' });
   await ClusterApi.create().withoutSnapshotClass(async () => {
     await open('/stateful-apps');
-    await expect(row.getByTitle(/no VolumeSnapshotClass/)).toHaveText(
-      'Unprotected',
-    );
-    await row.getByRole('button', { name: 'Set a schedule' }).click();
-    await expect(dialog.getByRole('alert')).toContainText(
-      'has no VolumeSnapshotClass',
-    );
-    await expect(save).toBeDisabled();
-    await expectAccessible();
-    await page.setViewportSize(PHONE);
-    await expect(save).toBeInViewport({ ratio: 1 });
+    await expect(row.getByText(/no VolumeSnapshotClass/)).toBeVisible();
+    await expect(button).toHaveCount(0);
   });
+  await button.click();
+  await expect(save).toBeEnabled();
+  await expectAccessible();
+  await page.setViewportSize(PHONE);
+  await expect(save).toBeInViewport({ ratio: 1 });
 });
 
 test('an app gets a schedule, and its snapshot opens as a copy', async ({
@@ -62,7 +58,7 @@ test('an app gets a schedule, and its snapshot opens as a copy', async ({
   });
 
   await test.step('the copy has its command and its expiry', async () => {
-    const name = /of web-1 into a copy$/;
+    const name = /of web-1 as a copy$/;
     await board.tab('Volumes').click();
     await board.root.getByRole('button', { name }).click();
     await approve(name);

@@ -116,4 +116,6 @@ export interface Protection {
   volumes?: ProtectedVolume[];
   /** Set if the state is `unknown` until a scheduled run has finished. */
   isPending?: true;
+  /** Set if the app has no schedule, and a schedule would not protect it. */
+  isUnschedulable?: true;
 }

@@ -96,6 +96,16 @@ const noData: Rule = context => {
     : undefined;
 };
 
+/** A schedule that is set can still be changed or turned off. */
+function isUnschedulable(context: AssessContext): boolean {
+  return (
+    scheduleOf(context).state === 'off' &&
+    (annotatedSchedule(context) ?? 'off') === 'off' &&
+    !noData(context) &&
+    Boolean(whyNotSchedulable(context))
+  );
+}
+
 const failing: Rule = context => {
   const { state, saves, status, error, lastError } = scheduleOf(context);
   if (state === 'off') return undefined;
@@ -248,6 +258,7 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
       describeRetention(context),
     ...(newestAt && { newestAt }),
     ...(schedule && state !== 'off' && { schedule }),
+    ...(isUnschedulable(context) && { isUnschedulable: true }),
     ...(lastRestore && { lastRestore }),
     ...(!hasLostData(context) && survivalOf(context)),
   };

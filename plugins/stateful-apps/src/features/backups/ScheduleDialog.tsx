@@ -146,14 +146,23 @@ function Outcome({ run: started }: { run: RepairRun }) {
 }
 
 /** Sets the schedule of a Consul's backups, or of another app's snapshots. */
-export function ScheduleDialog(props: { app: App; onClose: () => void }) {
-  const { app, onClose } = props;
+export function ScheduleDialog(props: {
+  app: App;
+  present?: string;
+  onClose: () => void;
+}) {
+  const { app, present = PRESETS.nightly, onClose } = props;
   const classes = useStyles();
   const t = useText();
   const id = useId();
-  const [choice, setChoice] = useState<(typeof CHOICES)[number]>('nightly');
-  const [typed, setTyped] = useState('');
-  const [settled, setSettled] = useState(PRESETS.nightly);
+  const [choice, setChoice] = useState(
+    CHOICES.find(it => it !== 'custom' && PRESETS[it] === present) ?? 'custom',
+  );
+  const [typed, setTyped] = useState(choice === 'custom' ? present : '');
+  // An invalid schedule has no plan.
+  const [settled, setSettled] = useState(
+    parseBackupSchedule(present).type === 'invalid' ? PRESETS.nightly : present,
+  );
   const [run, setRun] = useState<RepairRun>();
   const wanted = choice === 'custom' ? typed.trim() : PRESETS[choice];
   const parsed = parseBackupSchedule(wanted);

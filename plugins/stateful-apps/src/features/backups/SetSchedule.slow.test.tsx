@@ -22,6 +22,7 @@ describe('setting a schedule', () => {
   async function open(
     change?: (inputs: AppInputs, backend: FakeBackend) => void,
     schedule = '0 3 * * *',
+    present?: string,
   ): Promise<FakeBackend> {
     const inputs = withSnapshots(loadFixture('web-two-identities'));
     const backend = new FakeBackend([assessApp(inputs, 1)]);
@@ -36,7 +37,7 @@ describe('setting a schedule', () => {
       return run;
     };
     server.use(...backend.handlers);
-    renderWithBackend(<SetSchedule app={inputs.ref} />);
+    renderWithBackend(<SetSchedule app={inputs.ref} present={present} />);
     await user.click(await screen.findByText('Set a schedule'));
     await screen.findByRole('dialog');
     return backend;
@@ -64,6 +65,18 @@ describe('setting a schedule', () => {
     await user.click(save());
     await screen.findByText('Denied.');
     expect(approvals).toMatchObject([{ request: { schedule: '12h' } }]);
+  });
+
+  it.each([
+    ['6h', /6 hours|six hours/i],
+    ['12h', 'Custom'],
+  ])('opens on the present schedule %s', async (schedule, choice) => {
+    const { approvals } = await open(undefined, schedule, schedule);
+    expect(screen.getByLabelText(choice)).toBeChecked();
+    await waitFor(() => expect(save()).toBeEnabled());
+    await user.click(save());
+    await screen.findByText('Denied.');
+    expect(approvals).toMatchObject([{ request: { schedule } }]);
   });
 
   it('says what is missing, and saves nothing', async () => {

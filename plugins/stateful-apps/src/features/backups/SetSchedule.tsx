@@ -12,6 +12,8 @@ export function SetSchedule(props: {
   app: AppRef & { source?: AdviceSource };
   /** Whether the app may have a schedule already. */
   isChange?: boolean;
+  /** The schedule that applies now. */
+  present?: string;
 }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
@@ -24,7 +26,11 @@ export function SetSchedule(props: {
       </TextButton>
       <Suspense>
         {isOpen && (
-          <ScheduleDialog app={props.app} onClose={() => setOpen(false)} />
+          <ScheduleDialog
+            app={props.app}
+            present={props.present}
+            onClose={() => setOpen(false)}
+          />
         )}
       </Suspense>
     </div>

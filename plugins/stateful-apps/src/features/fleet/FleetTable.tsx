@@ -22,7 +22,7 @@ const COLUMNS: ReadonlyArray<{ key: FleetColumn; width?: number | string }> = [
   { key: 'replicas', width: 84 },
   { key: 'storage', width: '15%' },
   { key: 'usage', width: 68 },
-  { key: 'protection', width: 136 },
+  { key: 'protection', width: '19%' },
   { key: 'owner', width: 96 },
 ];
 

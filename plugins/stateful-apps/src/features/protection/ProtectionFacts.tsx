@@ -117,11 +117,12 @@ export function ShortProtectionFacts(props: { protection: Protection }) {
           {t('fleet.protection.every', {
             interval: formatInterval(schedule.intervalSeconds, t),
           })}
-        </div>
-      )}
-      {next && (
-        <div>
-          {t('fleet.protection.next')} {next}
+          {next && (
+            <>
+              {' '}
+              · {t('fleet.protection.next')} {next}
+            </>
+          )}
         </div>
       )}
       {lastRestore ? (
@@ -130,7 +131,7 @@ export function ShortProtectionFacts(props: { protection: Protection }) {
           {ago(lastRestore.triedAt, t)}
         </div>
       ) : (
-        <div>{t('fleet.protection.neverTried')}</div>
+        (newestAt || schedule) && <div>{t('fleet.protection.neverTried')}</div>
       )}
     </div>
   );

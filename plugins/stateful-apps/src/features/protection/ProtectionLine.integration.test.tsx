@@ -35,7 +35,20 @@ it('offers no first schedule in the fleet while a scheduled set is awaited', asy
     <ProtectionLine isCell app={app} protection={protection} />,
   );
   expect(container).toHaveTextContent(
-    /Interval: 90 minNext: in \d minRestore never tried/,
+    /Interval: 90 min · Next: in \d minRestore never tried/,
   );
   expect(screen.getByRole('button')).not.toHaveTextContent('Set a schedule');
+});
+
+it('shows in the fleet why an app is unprotected, and no button that cannot work', async () => {
+  const protection = {
+    state: 'unprotected',
+    reason: 'StorageClass a.b has no snapshots. Ask an administrator.',
+    isUnschedulable: true,
+  };
+  await renderInTestApp(
+    <ProtectionLine isCell app={app} protection={protection} />,
+  );
+  expect(screen.getByText('StorageClass a.b has no snapshots.')).toBeVisible();
+  expect(screen.queryByRole('button')).toBeNull();
 });

@@ -45,7 +45,7 @@ const useStyles = makeStyles(
       fontSize: '0.875rem',
       overflowWrap: 'anywhere',
     },
-    cell: { fontSize: '0.8125rem' },
+    cell: { fontSize: '0.8125rem', overflowWrap: 'anywhere' },
     state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
     icon: { fontSize: '1rem', flex: 'none' },
     age: { color: toneColor('quiet', theme) },
@@ -57,7 +57,7 @@ const useStyles = makeStyles(
 export function ProtectionLine(props: {
   app: AppRef & { source?: AdviceSource };
   protection?: Protection;
-  /** In a table's cell, the reason is a tooltip. */
+  /** In a table's cell, only the reason's first sentence is shown. */
   isCell?: boolean;
   isOutdated?: boolean;
 }) {
@@ -74,6 +74,10 @@ export function ProtectionLine(props: {
   const isSelfEvident = state === 'protected' || state === 'unprotected';
   const mayBeScheduled =
     state !== 'unprotected' && (!isCell || Boolean(newestAt));
+  // The tab also offers to change a working schedule, or to turn it off.
+  const hasButton =
+    !protection.isUnschedulable &&
+    (isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data');
   return (
     <div className={isCell ? classes.cell : classes.line}>
       <div
@@ -90,6 +94,11 @@ export function ProtectionLine(props: {
           <GuideLinks text={reason} />
         </span>
       )}
+      {isCell && NOT_PROTECTED.includes(state) && (
+        <div className={classes.age}>
+          {reason.split(/(?<=\.) (?=[A-Z])/)[0]}
+        </div>
+      )}
       {isCell && state !== 'no-data' && (
         <ShortProtectionFacts protection={protection} />
       )}
@@ -98,9 +107,12 @@ export function ProtectionLine(props: {
           {t(`fleet.protection.lostWith.${firstLoss}`)}
         </div>
       )}
-      {/* The tab also offers to change a working schedule, or to turn it off. */}
-      {(isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data') && (
-        <SetSchedule app={app} isChange={Boolean(schedule) || mayBeScheduled} />
+      {hasButton && (
+        <SetSchedule
+          app={app}
+          present={schedule?.text}
+          isChange={Boolean(schedule) || mayBeScheduled}
+        />
       )}
       {!isCell && state !== 'no-data' && (
         <ProtectionFacts protection={protection} />
