@@ -4,8 +4,10 @@ import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppView,
+  RepairApproval,
   RepairPlanView,
   RepairRequest,
+  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
@@ -22,7 +24,7 @@ import { ConsentFields } from '../Consent';
 import { PlanDetails } from '../PlanDetails';
 import { Expiry } from '../PlanDialog';
 import { RestorePreview } from '../restore/RestorePreview';
-import { ConsentState, useConsent } from '../useApproval';
+import { ConsentDraft, ConsentState, useConsent } from '../useApproval';
 import { useDisplayedPlan, useRepairPlan } from '../usePlan';
 
 /** The user's answer to a plan. */
@@ -48,6 +50,8 @@ export function PlanConsent(props: {
   /** Why the user cannot approve. */
   off?: string;
   isOffForAll?: boolean;
+  /** A consent that fills the form if the app and the plan are the same. */
+  earlier?: FormConsent;
   onAnswer: (answer?: Answer) => void;
 }) {
   const { view, request, onAnswer } = props;
@@ -56,7 +60,10 @@ export function PlanConsent(props: {
   const displayed = useDisplayedPlan(request, query.value);
   const { plan } = displayed;
   const consent = useConsent(view, request, displayed);
-  useResetOnNewPlan(plan, consent);
+  const { earlier } = props;
+  const isSameApp =
+    earlier && stringifyAppRef(earlier.app) === stringifyAppRef(view.ref);
+  useResetOnNewPlan(plan, consent, isSameApp ? earlier.approval : undefined);
   const off = props.off ?? plan?.missingAccess;
   const canRun = plan && (!plan.refusedBy || plan.wait) && !props.isOffForAll;
   const hasForm = canRun && off === undefined;
@@ -168,6 +175,18 @@ function answerOf({ ref }: AppView, { given, draft }: ConsentState): Answer {
   };
 }
 
+function draftOf(approval: RepairApproval): ConsentDraft {
+  const { planId, name, reason, acceptsRisks = [] } = approval;
+  return {
+    name,
+    reason,
+    ...(approval.acceptsLoss && { acceptsLossOf: planId }),
+    ...(approval.acceptsStaleSurvivor && { acceptsStaleOf: planId }),
+    ...(approval.acceptsForeignBackup && { acceptsForeignOf: planId }),
+    acceptsRiskOf: Object.fromEntries(acceptsRisks.map(it => [it, planId])),
+  };
+}
+
 /**
  * A form has no start button beside its plan, so each new plan requires new
  * input: the box for its loss, or else the name and the reason.
@@ -175,10 +194,15 @@ function answerOf({ ref }: AppView, { given, draft }: ConsentState): Answer {
 function useResetOnNewPlan(
   plan: RepairPlanView | undefined,
   { draft, setDraft }: ConsentState,
+  earlier?: RepairApproval,
 ): void {
   const [planId, setPlanId] = useState(plan?.id);
   if (plan?.id === planId) return;
   setPlanId(plan?.id);
+  if (planId === undefined && earlier && earlier.planId === plan?.id) {
+    setDraft(draftOf(earlier));
+    return;
+  }
   const { name, reason } = draft;
   setDraft(
     plan?.loss || plan?.refusedBy ? { name, reason } : { name: '', reason: '' },

@@ -4,6 +4,7 @@ import { AppView, RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   backupToRestore,
   CONSENT_SECRET,
+  FormConsent,
   isRootPrefix,
   neededRecovery,
   restoreRequest,
@@ -40,8 +41,12 @@ export function PlanReview(props: PlanReviewProps) {
   const [answer, setAnswer] = useState<Answer>();
   const { label = 'later', secret = '' } = answer ?? {};
   const value = sentence ? describeAnswer(answer ?? { label }, t) : label;
-  const { setSecrets } = useTemplateSecrets();
-  // This blanks an earlier consent on mount. It has no cleanup, because the review page unmounts the field.
+  const { secrets, setSecrets } = useTemplateSecrets();
+  // The consent from before the user left this step.
+  const [earlier] = useState((): FormConsent | undefined =>
+    secrets[CONSENT_SECRET] ? JSON.parse(secrets[CONSENT_SECRET]) : undefined,
+  );
+  // This blanks that consent until the plan is shown again. It has no cleanup, because the review page unmounts the field.
   useEffect(
     () => setSecrets({ [CONSENT_SECRET]: secret }),
     [secret, setSecrets],
@@ -60,6 +65,7 @@ export function PlanReview(props: PlanReviewProps) {
             isRestore={operation === 'restore'}
             backup={String(read(backupField) ?? '').trim()}
             prefix={String(read(prefixField) ?? '')}
+            earlier={earlier}
             onAnswer={setAnswer}
           />
         )}
@@ -97,6 +103,7 @@ function RequestedPlan(props: {
   isRestore: boolean;
   backup: string;
   prefix: string;
+  earlier?: FormConsent;
   onAnswer: (answer?: Answer) => void;
 }) {
   const { view, status, isRestore, prefix, onAnswer } = props;
@@ -135,6 +142,7 @@ function RequestedPlan(props: {
       request={request}
       off={repairs?.off ?? backups?.denied.restore}
       isOffForAll={repairs?.isOffForAll}
+      earlier={props.earlier}
       onAnswer={onAnswer}
     />
   );

@@ -145,7 +145,7 @@ it('links to the tab for the confirmation of a host', async () => {
   expect(hint.querySelector('a').href).toBe(PLAN_URL);
 });
 
-it('keeps the consent in the secrets only, starts nothing, and forgets it on Back', async () => {
+it('keeps the consent in the secrets only, starts nothing, and keeps it on Back while the plan is the same', async () => {
   await openPlan();
   await type();
   await click('Review');
@@ -174,7 +174,12 @@ it('keeps the consent in the secrets only, starts nothing, and forgets it on Bac
   });
   expect(backend.approvals).toEqual([]);
   await click('Back');
-  await screen.findByLabelText(/^Reason/);
+  expect(await screen.findByLabelText(/^Reason/)).toHaveValue('Lost');
+  expect(screen.getByLabelText('I accept this data loss')).toBeChecked();
+  await click('Review');
+  backend.repairPlan = { ...plan, id: 'other' };
+  await click('Back');
+  expect(await screen.findByLabelText(/^Reason/)).toHaveValue('');
   expect(secret).toBe('');
 });
 
