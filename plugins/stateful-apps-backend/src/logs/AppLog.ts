@@ -13,6 +13,7 @@ import {
   LogSource,
   logSourcesOf,
   releaseLogEntries,
+  whenContainerEnded,
   whyContainerEnded,
 } from '@stateful-apps/engine/logs';
 import { Clock } from '../lib/clock';
@@ -223,7 +224,13 @@ export class AppLog {
     if (this.#isStopped) return;
     const { clock, pods, previous } = this.#options;
     if (!previous) {
-      const time = lastTime ?? nanoseconds(new Date(clock.now()).toISOString());
+      const endedAt = whenContainerEnded(pods() ?? [], source);
+      // Kubernetes reports whole seconds, so the last line can be later.
+      const time =
+        [lastTime ?? [], endedAt ? nanoseconds(endedAt) : []]
+          .flat()
+          .sort()
+          .at(-1) ?? nanoseconds(new Date(clock.now()).toISOString());
       this.#note(
         'ended',
         source,

@@ -10,6 +10,7 @@ import {
   logSourcesOf,
   parseLogLine,
   releaseLogEntries,
+  whenContainerEnded,
   whyContainerEnded,
 } from './logs';
 
@@ -248,3 +249,20 @@ describe('whyContainerEnded', () => {
     expect(whyContainerEnded([], source)).toBe('');
   });
 });
+
+it.each([
+  ['2026-01-01T10:05:00Z', '2026-01-01T10:05:00Z'],
+  ['2026-01-01T09:59:00Z', undefined],
+])(
+  'dates the exit of a run from 10:00 by a termination at %s',
+  (finishedAt, at) => {
+    const startedAt = '2026-01-01T10:00:00Z';
+    const pods = [
+      pod(0, [
+        { containerId: 'a', startedAt, lastTermination: { finishedAt } },
+      ]),
+    ];
+    const [source] = logSourcesOf(pods, { previous: false });
+    expect(whenContainerEnded(pods, source)).toBe(at);
+  },
+);

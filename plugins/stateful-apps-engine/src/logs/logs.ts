@@ -123,20 +123,38 @@ function previousRun({ lastTermination, restartCount }: ContainerFacts) {
   return lastTermination && { key: String(restartCount), isRunning: false };
 }
 
+function terminationOf(
+  pods: readonly PodFacts[],
+  { podUid, container, containerId }: LogSource,
+): NonNullable<ContainerFacts['lastTermination']> {
+  const now = pods
+    .find(({ uid }) => uid === podUid)
+    ?.containers.find(({ name }) => name === container);
+  const isOfThisRun =
+    now?.containerId === containerId && now?.state === 'terminated';
+  return (isOfThisRun ? now : now?.lastTermination) ?? {};
+}
+
+/** When a run finished, if Kubernetes reports it. */
+export function whenContainerEnded(
+  pods: readonly PodFacts[],
+  source: LogSource,
+): string | undefined {
+  const { finishedAt } = terminationOf(pods, source);
+  const isOfEarlierRun =
+    Date.parse(finishedAt ?? '') < Date.parse(source.startedAt ?? '');
+  return isOfEarlierRun ? undefined : finishedAt;
+}
+
 /**
  * The Kubernetes reason and exit code of a finished run. Empty if the pod is
  * gone.
  */
 export function whyContainerEnded(
   pods: readonly PodFacts[],
-  { podUid, container, containerId }: LogSource,
+  source: LogSource,
 ): string {
-  const now = pods
-    .find(({ uid }) => uid === podUid)
-    ?.containers.find(({ name }) => name === container);
-  const isOfThisRun =
-    now?.containerId === containerId && now?.state === 'terminated';
-  const { reason, exitCode } = (isOfThisRun ? now : now?.lastTermination) ?? {};
+  const { reason, exitCode } = terminationOf(pods, source);
   return [reason, exitCode !== undefined && `exit code ${exitCode}`]
     .filter(Boolean)
     .join(', ');

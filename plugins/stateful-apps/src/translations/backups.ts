@@ -88,7 +88,7 @@ export const backupsMessages = {
     rehearsed: 'Rehearsed',
     actions: 'Actions',
     unknown: 'Unknown',
-    foreign: 'From an app with another owner',
+    foreign: 'From another app, or an earlier one of this name',
     afterLoss: 'Taken after the data was lost',
     drop: 'Down from {{keys}}',
     beforeDrop: 'Last backup before a drop',
@@ -137,7 +137,8 @@ export const backupsMessages = {
     uploadTooLarge:
       'A proxy in front of Backstage refused the file as too large (413). Raise its body limit, such as nginx.ingress.kubernetes.io/proxy-body-size.',
     download: 'The snapshot could not be downloaded: {{message}}',
-    rehearse: 'The rehearsal failed: {{message}}',
+    rehearse: 'The rehearsal could not be started: {{message}}',
+    rehearsalFailed: 'The rehearsal failed: {{message}}',
   },
   diff: {
     title: 'Compare the backup of {{time}} with the live cluster',
@@ -205,7 +206,7 @@ export const backupsMessages = {
     source: 'Backup of {{app}}, taken {{time}} ({{trigger}}).',
     sourceUndated: 'Snapshot of unknown age, uploaded to {{app}} {{time}}.',
     foreign:
-      'I confirm that this backup of an app with another owner belongs in this cluster',
+      'I confirm that this backup of an earlier or another app belongs in this one',
     missingForeign: 'your confirmation of the backup’s origin',
     noSafety:
       'No safety backup will be taken, so you cannot undo this restore.',

@@ -6,6 +6,7 @@ import {
   keyRecord,
   streamOf,
 } from '../../__testUtils__/snapshots';
+import { ScriptedRestore } from './__testUtils__/ScriptedRestore';
 import { verifyRestore } from './verifyRestore';
 
 /** Verifies a restore into a cluster with ACLs, and returns the notes. */
@@ -47,3 +48,16 @@ describe('the check of the repairToken after a restore', () => {
     expect(notes).toEqual([expect.stringContaining('The file is missing.')]);
   });
 });
+
+it.each([
+  ['stateful-apps/restored', [['stateful-apps/restored']]],
+  ['stateful-apps/other', []],
+])(
+  "deletes only a repair's marker from a backup with the key %s",
+  async (key, deletes) => {
+    const records = [keyRecord('a', 'x'), keyRecord(key, 'run')];
+    const restore = new ScriptedRestore(records, records);
+    await restore.perform({ type: 'verify-restore' });
+    expect(restore.commands.map(it => it.deletes)).toEqual(deletes);
+  },
+);

@@ -4,6 +4,8 @@ import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { compareRestored } from '@stateful-apps/engine/backups';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';
+import { writeKeys } from '../actions/writeKeys';
+import { LockLostError } from '../journal/RepairJournal';
 import {
   digestLive,
   errorSentence,
@@ -14,6 +16,9 @@ import {
 } from './backupSource';
 import { planKeys } from './checkKeys';
 import { noteWithNames } from './report';
+
+/** A quorum repair writes this key into its copy of the data, which can be uploaded as a backup. */
+const RESTORED_KEY = 'stateful-apps/restored';
 
 /** Compares a new snapshot of the cluster with the backup. */
 export const verifyRestore: ActionHandler<'verify-restore'> = async (
@@ -52,10 +57,26 @@ export const verifyRestore: ActionHandler<'verify-restore'> = async (
   const { isMatch, text } = describe(false);
   const named = describe(true).text;
   if (isMatch) await checkRepairToken(context);
+  if (isMatch && live.records.keys.has(RESTORED_KEY))
+    await deleteRestoredKey(context);
   if (named !== text) await context.note(text, { restricted: { text: named } });
   if (!isMatch) throw new Error(text);
   return text;
 };
+
+/** The data is back, so a failure only leaves a note. */
+async function deleteRestoredKey(context: ActionContext): Promise<void> {
+  try {
+    const change = { keys: [], deletes: [RESTORED_KEY] };
+    await writeKeys(context, pickServer(context), change);
+  } catch (error) {
+    context.signal.throwIfAborted();
+    if (error instanceof LockLostError) throw error;
+    await context.note(
+      `Delete the key ${RESTORED_KEY}, which this step could not: ${errorSentence(error)}`,
+    );
+  }
+}
 
 /** The restore replaced all tokens, so a token that is newer than the backup is gone. */
 async function checkRepairToken(context: ActionContext): Promise<void> {

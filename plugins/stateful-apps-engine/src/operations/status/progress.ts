@@ -1,3 +1,4 @@
+import { bringsLossBack } from '../../backups/loss';
 import {
   AppInputs,
   AppView,
@@ -28,6 +29,16 @@ export function describeStep(run: RepairRun): string {
   return `${activityOf(run)}, step ${currentStep(run) + 1} of ${run.steps.length}.`;
 }
 
+/** A restore can also bring back an empty cluster, as the undo of a recovery does. */
+function describeRestored(run: RepairRun): string {
+  const backup = stepOf(run, 'restore-backup') && run.plan.backup;
+  if (bringsLossBack(backup))
+    return 'The restored backup is from after the data loss, and lacks the lost data.';
+  return backup?.counts?.keys === 0
+    ? 'The restored backup has no keys.'
+    : 'The data is restored.';
+}
+
 /** Where the data is during a quorum repair or a restore. Empty for other runs. */
 export function describeData(run: RepairRun): string {
   const restore = stepOf(
@@ -40,7 +51,7 @@ export function describeData(run: RepairRun): string {
   // `settle-volumes` also rolls back, and then no swap has run.
   const swap = stepOf(run, 'swap-volumes') ?? restore;
   if (restore?.outcome === 'done' && swap?.outcome === 'done')
-    return 'The data is restored.';
+    return describeRestored(run);
   if (run.request.repair !== 'quorum')
     return restore ? 'The data is not restored yet.' : '';
   const copy = stepOf(run, 'prove-copy') ?? stepOf(run, 'save-data');

@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+import { http, HttpResponse } from 'msw';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
@@ -206,6 +207,21 @@ describe('BackupsPanel', () => {
     });
     await screen.findByText('The rehearsal failed: Two tokens are missing.');
     expect(await rowOf('old')).toHaveTextContent('VerifiedFailed');
+  });
+
+  it('does not call a refused rehearsal failed', async () => {
+    const error = { name: 'ConflictError', message: 'One is running.' };
+    server.use(
+      http.post(/rehears/, () =>
+        HttpResponse.json(
+          { error, response: { statusCode: 409 } },
+          { status: 409 },
+        ),
+      ),
+    );
+    show();
+    await press('Rehearse', 'old');
+    await screen.findByText(/^The rehearsal could not be started: /);
   });
 
   it('hides what is denied, and says why', async () => {

@@ -86,12 +86,12 @@ function describeAttempt(
   { runs, items }: BackupsView,
   t: Translate,
 ): { status?: string; error?: string } {
-  const failure = (message = '') => ({
-    error: t(`backups.error.${operation}`, {
+  const failure = (of: typeof operation | 'rehearsalFailed', message = '') => ({
+    error: t(`backups.error.${of}`, {
       message: visibleSentence(message),
     }),
   });
-  if (error !== undefined) return failure(error);
+  if (error !== undefined) return failure(operation, error);
   if (isSending) return { status: t(`backups.progress.${operation}`) };
   if (!startedId) return { status: t(`backups.done.${operation}`) };
   const started = [...runs, ...items.map(item => item.rehearsal)].find(
@@ -105,5 +105,7 @@ function describeAttempt(
     return { status: t(`backups.done.${operation}`) };
   }
   // The panel already has an alert for a failed backup.
-  return operation === 'create' ? {} : failure(started.error);
+  return operation === 'create'
+    ? {}
+    : failure('rehearsalFailed', started.error);
 }

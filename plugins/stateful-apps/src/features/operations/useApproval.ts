@@ -135,7 +135,7 @@ export interface ConsentDraft {
   acceptsLossOf?: string;
   /** ID of the plan whose stale surviving server is accepted. */
   acceptsStaleOf?: string;
-  /** ID of the plan whose backup from an app with another owner is accepted. */
+  /** ID of the plan whose foreign backup is accepted. */
   acceptsForeignOf?: string;
   /** For each risk's code, the ID of the plan for which it is accepted. */
   acceptsRiskOf?: Partial<Record<string, string>>;

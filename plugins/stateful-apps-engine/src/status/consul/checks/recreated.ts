@@ -50,6 +50,24 @@ function probablyRecreated(
   };
 }
 
+/** An observed loss is recorded within this time of the new servers' start. */
+const OBSERVED_MS = 5 * 60_000;
+
+/** A backend that was down records a loss at its own start, which says nothing about when it happened. */
+function describeMissedLoss(
+  { inputs }: AssessContext,
+  { at, highest }: { at: string; highest: RaftMark },
+): string {
+  const starts = inputs.pods
+    .flatMap(pod => pod.containers)
+    .flatMap(it => (!it.init && it.startedAt ? Date.parse(it.startedAt) : []));
+  const startedAt = Math.max(...starts);
+  return startedAt > Date.parse(highest.at) &&
+    startedAt < Date.parse(at) - OBSERVED_MS
+    ? ` The loss happened between ${wholeSeconds(highest.at)} and ${wholeSeconds(new Date(startedAt).toISOString())}.`
+    : '';
+}
+
 /**
  * New servers that find no server with data form an empty cluster within
  * seconds. A server recovered with peers.json continues with whatever data it
@@ -98,7 +116,7 @@ export const checkRecreated: AppCheck = {
       sentence:
         at === raft.emptiedAt
           ? 'All data was lost again. A backup of the emptied cluster was restored.'
-          : 'All data was lost. New servers have formed an empty cluster that looks healthy.',
+          : `All data was lost. New servers have formed an empty cluster that looks healthy.${describeMissedLoss(context, raft.lost)}`,
       next: operatorStep(
         `Restore a backup, or accept the loss.${byHand} ${describeBackups(context)}`,
         command,
