@@ -27,7 +27,7 @@ function service(isDenied, loss) {
     auth: mockServices.auth(),
     inner: {
       plan: async () => ({ loss }),
-      start: async (_, approval) => ({ approval, steps: [] }),
+      start: async (_, approval) => ({ ...approval, approval, steps: [] }),
     },
     inputs: { inputsOf: () => undefined },
     authorizer: {
