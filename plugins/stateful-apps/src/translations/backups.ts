@@ -201,6 +201,9 @@ export const backupsMessages = {
     keys_one: 'Restore {{count}} key',
     keys_other: 'Restore {{count}} keys',
     recover: 'Restore the backup of {{time}}',
+    copy: 'Restore the repair’s copy of {{time}}',
+    copyHelp:
+      'It is newer than every backup from before the loss, and is first stored as an uploaded backup.',
     recoveryFailed:
       'The backups could not be loaded, so none can be offered: {{message}}',
     source: 'Backup of {{app}}, taken {{time}} ({{trigger}}).',

@@ -71,6 +71,35 @@ describe('a restore', () => {
     },
   );
 
+  it.each([
+    ['2099-01-01T00:00:00Z', true],
+    ['2000-01-01T00:00:00Z', false],
+  ])("offers a repair's copy of %s first: %s", async (startedAt, isFirst) => {
+    loseAll('RecreatedEmpty');
+    backups.view.recovery = { backupId: 'old', lostAt: NOW, message: 'Old.' };
+    const plan = {
+      ...backend.repairPlan,
+      survivors: [{ name: 'consul-0' }],
+      steps: [
+        { sentence: 'Save.', commands: [], action: { type: 'save-data' } },
+      ],
+    };
+    const steps = [{ notes: [], startedAt, outcome: 'done' }];
+    const request = { repair: 'quorum' };
+    backend.repairs = {
+      repairs: [approvedRun(plan, { request, state: 'stopped', steps })],
+    };
+    backend.repairBackups = { backups: [{ name: 'consul-0.snap', bytes: 1 }] };
+    show();
+    await screen.findByText(/^Restore the backup of /);
+    const offer = await screen
+      .findByText(/^Restore the repair’s copy/, {}, { timeout: 2_000 })
+      .catch(() => undefined);
+    expect(Boolean(offer)).toBe(isFirst);
+    await user.click(screen.getAllByText(/^Restore the (repair|backup)/)[0]);
+    await expectPlan(`?repair=restore&backup=${isFirst ? 'file' : 'old'}`);
+  });
+
   it('leaves the repair button if no backup predates the loss', async () => {
     loseAll('AllLost');
     show();

@@ -18,8 +18,9 @@ import { previousBackup } from '../../../model/backups';
 import { formatTime } from '../../../model/format';
 import { visibleSentence } from '../../../model/text';
 import { useOpenRepair } from '../useOpenRepair';
+import { useRepairCopy } from './useRepairCopy';
 
-/** After the loss of all data: one button that restores the last backup from before the loss. */
+/** After the loss of all data: the buttons that restore the newest copies from before the loss. */
 export function RecoveryOffer(props: {
   view: AppView;
   /** Shown if there is no such backup. */
@@ -31,7 +32,23 @@ export function RecoveryOffer(props: {
   const isNeeded =
     view.backup !== undefined && DATA_LOST.includes(view.verdict.reason);
   const { value, error } = useBackups(view, isNeeded);
+  const copy = useRepairCopy(view, isNeeded ? value : undefined);
   if (!isNeeded) return <>{children}</>;
+  const copyOffer = copy && (
+    <OfferButton
+      isPrimary
+      isDisabled={copy.isSending}
+      label={t('backups.restore.copy', { time: formatTime(copy.savedAt) })}
+      help={
+        copy.error
+          ? t('backups.error.upload', {
+              message: visibleSentence(errorMessage(copy.error)),
+            })
+          : t('backups.restore.copyHelp')
+      }
+      onClick={copy.restore}
+    />
+  );
   if (!value?.recovery) {
     return (
       <>
@@ -42,6 +59,7 @@ export function RecoveryOffer(props: {
             })}
           </p>
         )}
+        {copyOffer}
         {(value || error) && children}
       </>
     );
@@ -49,17 +67,22 @@ export function RecoveryOffer(props: {
   const { backupId, message } = value.recovery;
   const backup = value.items.find(({ id }) => id === backupId);
   return (
-    <Offer
-      isPrimary
-      app={view.ref}
-      request={{ repair: 'restore', backup: backupId }}
-      label={
-        backup
-          ? t('backups.restore.recover', { time: formatTime(backup.createdAt) })
-          : t('backups.restore.all')
-      }
-      help={visibleSentence(message)}
-    />
+    <>
+      {copyOffer}
+      <Offer
+        isPrimary={!copy}
+        app={view.ref}
+        request={{ repair: 'restore', backup: backupId }}
+        label={
+          backup
+            ? t('backups.restore.recover', {
+                time: formatTime(backup.createdAt),
+              })
+            : t('backups.restore.all')
+        }
+        help={visibleSentence(message)}
+      />
+    </>
   );
 }
 
@@ -123,18 +146,28 @@ export function RestoreFollowUp(props: {
   );
 }
 
-/** A button that opens the plan of a restore, with its consequence beside it. */
-function Offer(props: {
-  app: AppRef;
-  request: RestoreRequest;
+interface OfferProps {
   label: string;
   help: string;
   isPrimary?: boolean;
-}) {
+}
+
+/** A button that opens the plan of a restore, with its consequence beside it. */
+function Offer({
+  app,
+  request,
+  ...props
+}: OfferProps & { app: AppRef; request: RestoreRequest }) {
+  const { show } = useOpenRepair(app);
+  return <OfferButton {...props} onClick={() => show({ request })} />;
+}
+
+function OfferButton(
+  props: OfferProps & { isDisabled?: boolean; onClick: () => void },
+) {
   const shared = useBackupStyles();
   const t = useText();
   const id = useId();
-  const { show } = useOpenRepair(props.app);
   return (
     <div className={shared.row}>
       <Button
@@ -143,7 +176,8 @@ function Offer(props: {
         color="primary"
         className={shared.button}
         aria-describedby={id}
-        onClick={() => show({ request: props.request })}
+        disabled={props.isDisabled}
+        onClick={props.onClick}
       >
         {t('repair.opens', { what: props.label })}
       </Button>
