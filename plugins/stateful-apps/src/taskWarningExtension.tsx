@@ -2,7 +2,7 @@ import { AppRootElementBlueprint } from '@backstage/frontend-plugin-api';
 import { lazy, Suspense, useEffect } from 'react';
 import { useLocation } from 'react-router-dom';
 import { ScopedStyles } from './components/ScopedStyles';
-import { pauseStreamsWhileVisible } from './live/StreamSlots';
+import { pauseStreamsWhileVisible } from './api/StreamSlots';
 
 const TaskWarning = lazy(async () => ({
   default: (await import('./features/scaffolder/TaskWarning')).TaskWarning,

@@ -1,4 +1,4 @@
-import { pauseStreams } from '../live/StreamSlots';
+import { pauseStreams } from './StreamSlots';
 import { RequestOptions } from './StatefulAppsApi';
 
 const LIMIT_SECONDS = 20;

@@ -2,7 +2,7 @@ import { SteppedClock } from '../__testUtils__/SteppedClock';
 import { LiveFollower } from './LiveFollower';
 import { LiveSource, Loaded } from './LiveSource';
 import { liveReducer, LiveState } from './LiveState';
-import { pauseStreams } from './StreamSlots';
+import { pauseStreams } from '../api/StreamSlots';
 
 type Message =
   | { type: 'data'; data: string; revision: number; lagMs: number }

@@ -3,7 +3,7 @@ import { Clock, Visibility, whenVisible } from './browser';
 import { LiveSource, Loaded, SendTime } from './LiveSource';
 import { Freshness, LiveEvent, Transport } from './LiveState';
 import { childController, withIdleTimeout } from './signals';
-import { StreamSlots } from './StreamSlots';
+import { StreamSlots } from '../api/StreamSlots';
 
 /** The backend sends a heartbeat well within this time. */
 const SILENCE_LIMIT_MS = 25_000;

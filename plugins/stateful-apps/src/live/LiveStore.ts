@@ -2,7 +2,7 @@ import { Clock, documentVisibility, systemClock, Visibility } from './browser';
 import { LiveFollower } from './LiveFollower';
 import { LiveSource } from './LiveSource';
 import { LiveEvent, liveReducer, LiveState } from './LiveState';
-import { StreamSlots } from './StreamSlots';
+import { StreamSlots } from '../api/StreamSlots';
 
 /**
  * How long the connection outlives its last subscriber, so that navigating from

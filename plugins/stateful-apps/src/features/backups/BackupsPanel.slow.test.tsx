@@ -221,7 +221,9 @@ describe('BackupsPanel', () => {
     );
     show();
     await press('Rehearse', 'old');
-    await screen.findByText(/^The rehearsal could not be started: /);
+    expect(
+      await screen.findByText(/^The rehearsal could not be started: /),
+    ).toBeVisible();
   });
 
   it('hides what is denied, and says why', async () => {

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { AppListQuery, statefulAppsApiRef } from '../../api';
 import { LiveState } from '../../live/LiveState';
 import { LiveStore, MAX_STREAMS } from '../../live/LiveStore';
-import { StreamSlots } from '../../live/StreamSlots';
+import { StreamSlots } from '../../api/StreamSlots';
 import { FleetData } from './fleetData';
 import { FleetList } from './FleetList';
 

@@ -10,9 +10,9 @@ const pauseListeners = new Set<() => void>();
 const isMarked = (key: string): boolean =>
   Math.abs(Date.now() - Number(localStorage.getItem(key))) < EXPIRY_MS;
 
-function ifStorageWorks(use: () => void): void {
+function ifStorageWorks(write: () => void): void {
   try {
-    use();
+    write();
   } catch {
     // Without storage, only this window's streams can be counted.
   }

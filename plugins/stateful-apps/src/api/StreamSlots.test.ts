@@ -1,4 +1,4 @@
-import { pauseStreamsIfStalled } from '../api/deadline';
+import { pauseStreamsIfStalled } from './deadline';
 import { pauseStreamsWhileVisible, StreamSlots } from './StreamSlots';
 
 beforeEach(() => jest.useFakeTimers());
