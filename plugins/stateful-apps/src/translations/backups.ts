@@ -201,7 +201,7 @@ export const backupsMessages = {
     keys_one: 'Restore {{count}} key',
     keys_other: 'Restore {{count}} keys',
     recover: 'Restore the backup of {{time}}',
-    copy: 'Restore the repair’s copy of {{time}}',
+    copy: 'Restore the repair’s copy',
     copyHelp:
       'It is newer than every backup from before the loss, and is first stored as an uploaded backup.',
     recoveryFailed:

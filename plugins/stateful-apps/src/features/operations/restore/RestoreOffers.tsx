@@ -38,7 +38,7 @@ export function RecoveryOffer(props: {
     <OfferButton
       isPrimary
       isDisabled={copy.isSending}
-      label={t('backups.restore.copy', { time: formatTime(copy.savedAt) })}
+      label={t('backups.restore.copy')}
       help={
         copy.error
           ? t('backups.error.upload', {

@@ -48,5 +48,5 @@ export function useRepairCopy(
   );
   if (!copy || Date.parse(offered?.createdAt ?? '') >= Date.parse(copy.savedAt))
     return undefined;
-  return { savedAt: copy.savedAt, restore, isSending: loading, error };
+  return { restore, isSending: loading, error };
 }
