@@ -1,6 +1,8 @@
 import { LeftoverClaimsView } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
+import { setRules } from '../cluster/admissionRules';
 import { OwnedApp } from '../disasters/OwnedApp';
+import { FOR_MANUAL_POD } from '../documented';
 import { capture, visit } from '../protection/pages';
 import { followRecipe, openCopy } from '../protection/recipe';
 import { peerUrl } from '../quorums/etcd';
@@ -80,6 +82,7 @@ async function restoreEtcd({ app, manifest }: Member): Promise<void> {
     snapshot: set!,
   });
   assert.match(guards[0].sentence, /snapshots.md#restore-etcd/);
+  await setRules(app.run.kubectl, app.ref.namespace, FOR_MANUAL_POD);
   await followRecipe(app, 'Restore etcd', {
     'initial-cluster': [0, 1, 2]
       .map(it => `etcd-${it}=${peerUrl(`etcd-${it}`, 'etcd')}`)
@@ -156,7 +159,7 @@ export async function namespaceRestored(story: OwnedApp): Promise<void> {
       const command = commands.get(member)!;
       await run.kubectl.script(`${command}\n${command}`, 120_000);
       // The administrator's RoleBinding went with the namespace.
-      await run.allowRepairing(ref.namespace);
+      if (member === members[0]) await run.allowRepairing(ref.namespace);
       await (member.title === 'etcd' ? restoreEtcd : restoreFromStatus)(member);
       await assertKept(member);
       return `${Math.round((Date.now() - startedAt) / 1000)} s`;

@@ -68,21 +68,26 @@ async function assertRows(app: OwnedApp, rows: number): Promise<void> {
   await healthy(app);
   await onPrimary(app, 'create table probe (); drop table probe');
   for (const { name } of (await app.view()).identities)
-    assert.equal(
-      await app.kubectl(
-        'exec',
-        name,
-        '--',
-        'psql',
-        '-h',
-        'localhost',
-        '-U',
-        'postgres',
-        '-tAc',
-        ROWS,
-      ),
-      `${rows}`,
-      name,
+    await eventually(
+      60_000,
+      async () =>
+        assert.equal(
+          await app.kubectl(
+            'exec',
+            name,
+            '--',
+            'psql',
+            '-h',
+            'localhost',
+            '-U',
+            'postgres',
+            '-tAc',
+            ROWS,
+          ),
+          `${rows}`,
+          name,
+        ),
+      2_000,
     );
 }
 
