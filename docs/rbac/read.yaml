@@ -46,6 +46,10 @@ rules:
   - apiGroups: [snapshot.storage.k8s.io]
     resources: [volumesnapshots, volumesnapshotclasses, volumesnapshotcontents]
     verbs: [list, watch]
+  # Optional. Reads the CronJob that stateful-apps.io/backup-cronjob names.
+  - apiGroups: [batch]
+    resources: [cronjobs]
+    verbs: [list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

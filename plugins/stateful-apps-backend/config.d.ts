@@ -285,6 +285,12 @@ export interface Config {
       mustSurvive?: string[] | string;
     };
 
+    /** Reads what Velero has saved, if the read ServiceAccount is permitted to. */
+    velero?: {
+      /** The namespaces in which Velero runs. List none that tenants can write to, because they could forge backups. Default: `[velero]`. */
+      namespaces?: string[] | string;
+    };
+
     /**
      * The earlier `backend.baseUrl` of a Backstage that has moved here. A database
      * from another address prunes no backup or snapshot until this names it. Default: none.

@@ -39,9 +39,9 @@ async function signIn(backendUrl, signal) {
 }
 
 /** The ids of all apps, once there are as many as the practice cluster has. */
-async function listApps(ask, signal) {
+async function listApps(ask, signal, count = APPS.length) {
   let apps = [];
-  while (apps.length < APPS.length) {
+  while (apps.length < count) {
     await sleep(250, undefined, { signal });
     const { items } = await ask('/apps');
     apps = items.map(({ id }) => id).sort();
@@ -72,10 +72,11 @@ test(
     const { backendUrl, backendPort } = started;
     assert.equal(backendUrl, `http://localhost:${backendPort}`);
     const ask = await signIn(backendUrl, signal);
-    assert.deepEqual(
-      await listApps(ask, signal),
-      APPS.map(name => `practice/course/${name}`),
-    );
+    assert.deepEqual(await listApps(ask, signal, APPS.length + 2), [
+      'practice/archive/uploads',
+      'practice/archive/wiki',
+      ...APPS.map(name => `practice/course/${name}`),
+    ]);
   },
 );
 

@@ -12,6 +12,7 @@ import {
   parseNamespaces,
   requireNamespace,
 } from './options.mjs';
+import { hasWrites } from './velero.mjs';
 
 export const FOLDER = 'stateful-apps-setup';
 export const CHOICES_FILE = `${FOLDER}/choices.json`;
@@ -46,6 +47,9 @@ export function readSaved(root) {
     ),
     namespaces: parseNamespaces(cluster.namespaces, CHOICES_FILE),
     features: parseFeatures(cluster.features, CHOICES_FILE),
+    ...(cluster.veleroNamespace && {
+      veleroNamespace: requireNamespace(cluster.veleroNamespace, CHOICES_FILE),
+    }),
     ...(cluster.chartSecrets && {
       chartSecrets: parseNamespaces([cluster.chartSecrets], CHOICES_FILE),
     }),
@@ -84,7 +88,7 @@ function validate(cluster, others) {
   if (
     namespaces.length === 0 &&
     ((!cluster.readAll && !cluster.healthNamespaces?.length) ||
-      features.length > 0)
+      hasWrites(cluster))
   ) {
     const known = others.map(it => `${it.name} at ${it.url}`).join(', ');
     refuse(

@@ -4,6 +4,7 @@ import { usesAppSecrets } from './grants.mjs';
 import { probedNamespaces } from './namespaces.mjs';
 import { clusterVariable, tokenVariable } from './secrets.mjs';
 import { teamSections, templateSection } from './teams.mjs';
+import { veleroSection } from './velero.mjs';
 
 /** Each health query would otherwise add a line to the request log. */
 const QUIET_GATEWAY = {
@@ -146,6 +147,7 @@ export function buildConfig(all, backstage) {
       snapshots: clusters.some(it => it.features.includes('snapshots'))
         ? { enabled }
         : undefined,
+      velero: veleroSection(clusters),
     },
     ...(setsPermissions && { permission: { enabled: true } }),
     backend: {

@@ -7,6 +7,7 @@ import {
   isPattern,
   probedNamespaces,
 } from './namespaces.mjs';
+import { veleroNamespacesOf } from './velero.mjs';
 
 const PACKED = fileURLToPath(new URL('grants.json', import.meta.url));
 const SOURCE = new URL(
@@ -47,6 +48,7 @@ const ROLES = {
   'read-cluster': () => [CLUSTER_WIDE],
   'read-leases': () => ['kube-node-lease'],
   'read-inspect': named,
+  'read-velero': veleroNamespacesOf,
   probe: always,
   'probe-connect': cluster =>
     cluster.portForward || cluster.appSecrets
@@ -105,7 +107,8 @@ export function selectRoles(allGrants, cluster, existing = []) {
       : role.replace('stateful-apps-', '');
     if (!ROLES[name]) throw new Error(`ROLES does not list ${role}`);
     const entries = ROLES[name](cluster);
-    if (entries.length === 0 && !name.startsWith('read')) continue;
+    const isAlways = name.startsWith('read') && name !== 'read-velero';
+    if (entries.length === 0 && !isAlways) continue;
     const namespaces = entries.includes(CLUSTER_WIDE)
       ? entries
       : expandNamespaces(entries, existing);
@@ -134,7 +137,9 @@ function toReadAll({ name, namespaces, rules }) {
   return {
     name: name.replace('read', 'read-all'),
     account: 'read-all',
-    namespaces: name === 'read-leases' ? namespaces : [CLUSTER_WIDE],
+    namespaces: ['read-leases', 'read-velero'].includes(name)
+      ? namespaces
+      : [CLUSTER_WIDE],
     rules,
   };
 }

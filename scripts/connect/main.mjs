@@ -26,6 +26,7 @@ import {
 } from './secrets.mjs';
 import { splitConfig } from './splitConfig.mjs';
 import { toComment, toYaml } from './toYaml.mjs';
+import { offerVelero } from './velero.mjs';
 
 /** The gateway runs only if the file with the Kubernetes plugin's clusters is loaded too. */
 function startStep({ cluster, backstage: { listed, lists } }) {
@@ -150,7 +151,11 @@ Requires the namespace ${cluster.serviceAccountNamespace}.`;
     ...{ split, namespaces, kubeconfig, dockerfiles },
     ...{ root, cluster, all, backstage, known, keys, roles, objects },
     manifests: toComment(header) + objects.map(toYaml).join('---\n'),
-    notes: notesFor({ ...facts, ...chosen, all, split, namespaces }),
+    notes: [
+      ...notesFor({ ...facts, ...chosen, all, split, namespaces }),
+      // Only --apply is sure to reach the cluster.
+      ...(await offerVelero(options.apply && kubectl, cluster)),
+    ],
   };
 }
 

@@ -9,6 +9,7 @@ import {
   probedNamespaces,
 } from './namespaces.mjs';
 import { teamNotes } from './teams.mjs';
+import { hasWrites } from './velero.mjs';
 
 function accessNote(backstage, all) {
   const fix = 'Run connect with --admin-groups <group> --write.';
@@ -148,7 +149,7 @@ export function notesFor({
           ? 'Existing backups are not listed until you copy their files to the new store.'
           : COPY_BACKUPS
       }`,
-    cluster.features.length > 0 &&
+    hasWrites(cluster) &&
       (cluster.skipTLSVerify || cluster.url?.startsWith('http:')) &&
       "Warning: the context does not verify the API server's certificate. Unless the server is on loopback, the gateway then refuses creation, repairs and backups.",
     ...['proxy-url', 'tls-server-name'].map(

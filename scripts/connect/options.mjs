@@ -19,8 +19,9 @@ Options that you omit keep their saved values.
   --health-namespaces <list>   where apps are only probed, without a write role
   --[no-]read-all         shows the apps of all namespaces; default with patterns
   --add                   adds to the saved lists
-  --features <list>       create, repair, backups, snapshots, volumes, or none
-                          (default)
+  --features <list>       create, repair, backups, snapshots, volumes, velero,
+                          or none (default)
+  --velero-namespace <name>    where Velero runs; default: velero
   --creators <list>       who may create apps: <group>, <group>=<namespace>,
                           * for all users, or none (default: administrators)
                           Example: --creators team-shop=shop
@@ -52,7 +53,14 @@ For all clusters:
   --yes, -y   asks nothing
   --help, -h  shows this text`;
 
-const FEATURES = ['create', 'repair', 'backups', 'snapshots', 'volumes'];
+const FEATURES = [
+  'create',
+  'repair',
+  'backups',
+  'snapshots',
+  'volumes',
+  'velero',
+];
 const SYNONYMS = new Map([
   ['creation', 'create'],
   ['repairs', 'repair'],
@@ -91,6 +99,7 @@ const OPTIONS = {
   features: list,
   feature: list,
   prometheus: text,
+  'velero-namespace': text,
   'backup-store': text,
   'service-account-namespace': text,
   'port-forward': flag,
@@ -305,6 +314,9 @@ export function readOptions(args) {
       );
     }),
     prometheus: given('prometheus', orNone(parsePrometheus)),
+    veleroNamespace: given('velero-namespace', name =>
+      requireNamespace(name.toLowerCase(), '--velero-namespace'),
+    ),
     healthNamespaces: namespacesOrNone('health-namespaces'),
     chartSecrets: namespacesOrNone('chart-secrets'),
     creators: given('creators', parseCreators),

@@ -11,6 +11,7 @@ import { isSameServer } from './listedClusters.mjs';
 import { isPattern } from './namespaces.mjs';
 import { parseCreators, parseGroups, parseName } from './options.mjs';
 import { writesCreateRules } from './teams.mjs';
+import { hasWrites } from './velero.mjs';
 
 /**
  * The function that asks a question, or `undefined` if the run is unattended.
@@ -107,8 +108,7 @@ export async function askAboutBackstage(
     );
     cluster.creators = parseCreators([answer || 'none']);
   }
-  const writes = ({ clusters }) =>
-    clusters.some(({ features }) => features.length > 0);
+  const writes = ({ clusters }) => clusters.some(hasWrites);
   const wasSet = writes(saved) && backstage.policy !== 'allow-all';
   const isUsable =
     backstage.policy !== 'allow-all' ||

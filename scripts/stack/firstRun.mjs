@@ -35,7 +35,11 @@ export async function firstRun(folder) {
   for (const stale of [databaseFolder, join(folder, 'backups')]) {
     rmSync(stale, { recursive: true, force: true });
   }
-  const started = await practiceClusters({ folder, port: 0 });
+  const started = await practiceClusters({
+    folder,
+    port: 0,
+    options: ['--velero'],
+  });
   await protectOneApp(started.clusters[0]);
   return { ...started, databaseFolder };
 }

@@ -29,6 +29,8 @@ export interface PracticeClusterOptions {
   storage?: boolean;
   /** Whether the default world's storage takes VolumeSnapshots. Default false; the command enables it. */
   snapshots?: boolean;
+  /** Whether the default world has Velero, with two more apps, and `read` may read it. */
+  velero?: boolean;
   /**
    * The default world's time when serving starts, in milliseconds since the
    * epoch. Default: now.

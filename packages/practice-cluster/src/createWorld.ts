@@ -5,6 +5,7 @@ import { DefaultObjectStore } from './machinery/DefaultObjectStore';
 import { PracticeWorld } from './PracticeCluster';
 import { createFirstWorld } from './world/createFirstWorld';
 import { Switchboard } from './world/Switchboard';
+import { addVeleroApps } from './world/veleroApps';
 
 /** The age of a settled world, which is longer than its startup takes. */
 const AGE_MS = 15 * 60_000;
@@ -16,6 +17,8 @@ export interface WorldOptions {
   storage: boolean;
   /** Whether the storage takes VolumeSnapshots. */
   snapshots?: boolean;
+  /** Whether it has Velero, with two more apps. */
+  velero?: boolean;
   /** The world's time when it is returned, in milliseconds since the epoch. */
   now: number;
   /** If true, all apps are already running; otherwise none has started. */
@@ -32,6 +35,7 @@ export function createWorld(options: WorldOptions): PracticeWorld {
   const store = DefaultObjectStore.create(clock, random);
   const core = createCore({ clock, random, store, storage, snapshots });
   createFirstWorld(store);
+  if (options.velero) addVeleroApps(store, clock);
   core.start();
   const { machines, setStorage } = core;
   new Switchboard(store, { machines, setStorage, storage }).start();

@@ -9,6 +9,7 @@ import { STANDARD_RULES } from './machinery/access/standardRules';
 import { WatchCache } from './machinery/WatchCache';
 import { PracticeCluster, PracticeClusterOptions } from './PracticeCluster';
 import { StandardUser } from './machinery/access/standardRules';
+import { VELERO_RULE } from './world/veleroApps';
 
 const STANDARD_USERS: StandardUser[] = [
   'admin',
@@ -34,6 +35,7 @@ export async function startPracticeCluster(
       seed: options.seed ?? 1,
       storage: options.storage ?? true,
       snapshots: options.snapshots,
+      velero: options.velero,
       now: options.now ?? Date.now(),
       settled: options.settled ?? true,
     });
@@ -102,7 +104,10 @@ function standardToken(
       user === 'admin'
         ? ['system:masters', 'system:authenticated']
         : ['system:serviceaccounts', 'system:authenticated'],
-    rules: rules ?? STANDARD_RULES[user],
+    rules: rules ?? [
+      ...STANDARD_RULES[user],
+      ...(options.velero && user === 'read' ? [VELERO_RULE] : []),
+    ],
   };
 }
 

@@ -67,7 +67,16 @@ export const ANNOTATION_ACCEPTED_LOSS = 'stateful-apps.io/accepted-loss';
 export const ANNOTATION_CACHE_VOLUMES = 'stateful-apps.io/cache-volumes';
 
 /**
- * On a VolumeSnapshotClass, as an annotation: where its driver stores snapshots.
+ * On a StatefulSet, as an annotation: the CronJob in its namespace that saves
+ * all of its data.
+ *
+ * @public
+ */
+export const ANNOTATION_BACKUP_CRONJOB = 'stateful-apps.io/backup-cronjob';
+
+/**
+ * On a VolumeSnapshotClass, a BackupStorageLocation or a CronJob, as an
+ * annotation: where its copies are stored.
  * One of `volume`, `node`, `storage` and `remote`.
  *
  * @public

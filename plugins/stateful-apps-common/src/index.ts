@@ -7,6 +7,7 @@
 
 export {
   ANNOTATION_ACCEPTED_LOSS,
+  ANNOTATION_BACKUP_CRONJOB,
   ANNOTATION_BACKUP_SCHEDULE,
   ANNOTATION_CATALOG_INFO,
   ANNOTATION_CONTAINER,
@@ -300,12 +301,14 @@ export {
   type LossAcceptance,
   type LossKind,
   type OpenLoss,
+  type BackupToolStatus,
   type ProtectedVolume,
   type SurvivalAnswer,
   type SurvivingCopy,
   type Protection,
   type ProtectionSchedule,
   type ProtectionState,
+  type ToolRestore,
   type RestoreTrial,
   type VolumeSwap,
   type VolumeView,

@@ -173,6 +173,8 @@ export * from './kubernetes/resolveNodeAffinity';
 /** @internal */
 export * from './kubernetes/storageDrivers';
 /** @internal */
+export * from './kubernetes/veleroScope';
+/** @internal */
 export * from './lib/appUid';
 /** @internal */
 export * from './lib/connectCommand';

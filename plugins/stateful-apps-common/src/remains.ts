@@ -1,5 +1,5 @@
-import { wholeSeconds } from './lib/format';
-import { AppRemains, DeleteAppResult } from './model';
+import { listFirst, wholeSeconds } from './lib/format';
+import { AppRemains, DeleteAppResult, ToolRestore } from './model';
 
 const KINDS = {
   claims: 'PersistentVolumeClaim',
@@ -22,6 +22,11 @@ const PLURALS: Record<AppRemains['unknown'][number], string> = {
   backups: 'backups',
 };
 
+/** Names a Velero Backup and what it has, without a full stop. */
+export function nameRestore({ backup, claims, takenAt }: ToolRestore): string {
+  return `Velero backup ${backup}, with ${listFirst(claims)} from ${takenAt}`;
+}
+
 /** One line for each remaining object, and one for all backups. */
 export function listRemains(namespace: string, remains: AppRemains): string[] {
   const { backups } = remains;
@@ -31,6 +36,7 @@ export function listRemains(namespace: string, remains: AppRemains): string[] {
         `${KINDS[key]} ${CLUSTER_SCOPED.includes(key) ? '' : `${namespace}/`}${name}`,
     ),
   );
+  lines.push(...(remains.restores ?? []).map(nameRestore));
   if (backups.length === 0) return lines;
   const at = wholeSeconds(backups[0].createdAt);
   return [

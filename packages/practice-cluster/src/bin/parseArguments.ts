@@ -11,6 +11,7 @@ export const USAGE = `usage: practice-cluster [options]
   --seed N           seed for all randomness in the cluster (default 1)
   --speed X          speed as a multiple of real time (default 1)
   --no-storage       no volume provisioner: PVCs stay Pending
+  --velero           add Velero, with an app that it copies and one that it skips
   --help             show this help`;
 
 export interface Arguments {
@@ -20,6 +21,7 @@ export interface Arguments {
   seed: number;
   speed: number;
   storage: boolean;
+  velero: boolean;
   help: boolean;
 }
 
@@ -34,6 +36,7 @@ export function parseArguments(args: string[]): Arguments {
       seed: { type: 'string', default: '1' },
       speed: { type: 'string', default: '1' },
       'no-storage': { type: 'boolean', default: false },
+      velero: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
@@ -44,6 +47,7 @@ export function parseArguments(args: string[]): Arguments {
     seed: parseNumber('--seed', values.seed, /^\d+$/, 0, 2 ** 53 - 1),
     speed: parseNumber('--speed', values.speed, /^\d+(\.\d+)?$/, 0.01, 1000),
     storage: !values['no-storage'],
+    velero: values.velero,
     help: values.help,
   };
 }

@@ -30,6 +30,7 @@ const CLUSTER_SCOPED = { namespaced: false };
 const ALWAYS_EMPTY = { alwaysEmpty: true };
 const WORKLOAD = { ...ALWAYS_EMPTY, categories: ['all'] };
 const SNAPSHOT = 'snapshot.storage.k8s.io';
+const VELERO = 'velero.io';
 const RBAC = 'rbac.authorization.k8s.io';
 
 /** Every resource that can be listed, in the order of discovery. */
@@ -142,4 +143,8 @@ export const RESOURCE_DEFINITIONS: readonly ResourceDefinition[] = [
     ...CLUSTER_SCOPED,
     subresources: ['status'],
   }),
+  inGroup(VELERO, 'backups', 'Backup'),
+  inGroup(VELERO, 'backupstoragelocations', 'BackupStorageLocation'),
+  inGroup(VELERO, 'podvolumebackups', 'PodVolumeBackup'),
+  inGroup(VELERO, 'schedules', 'Schedule'),
 ];

@@ -70,6 +70,8 @@ export class PracticeGateway implements Gateway {
     resource: ResourceName,
     { namespace, ...selectors }: GatewayListOptions = {},
   ): Promise<unknown> {
+    if (resource === 'datauploads')
+      throw new GatewayError('not-found', `${resource} are not served.`);
     const { store } = this.#world;
     return {
       metadata: { resourceVersion: store.resourceVersion },

@@ -31,6 +31,7 @@ import { Clock } from '../lib/clock';
 import { FleetWatcher } from '../watch/types';
 import { KnownApp, KnownApps } from './KnownApps';
 import { retainedRemains } from './retainedRemains';
+import { veleroRemains } from './veleroRemains';
 import { watchedRemains } from './watchedRemains';
 
 /** The page does not wait longer for the names of Secrets. */
@@ -161,6 +162,13 @@ export class DeletedApps {
       named('PersistentVolumeClaim', 'deleted') ?? [],
     );
     const unknown = new Set(watched.unknown);
+    const { isUnknown, ...velero } = veleroRemains(
+      this.#watcherOf(app.ref),
+      app,
+      watched.claims,
+      this.options.clock.now(),
+    );
+    if (isUnknown) unknown.add('backups');
     const orUnknown = <T>(key: AppRemains['unknown'][0], list: Promise<T[]>) =>
       list.catch((): T[] => {
         unknown.add(key);
@@ -182,6 +190,7 @@ export class DeletedApps {
       snapshots,
       ...(snapshotContents.length > 0 && { snapshotContents }),
       backups,
+      ...velero,
       unknown: [...unknown],
     };
   }

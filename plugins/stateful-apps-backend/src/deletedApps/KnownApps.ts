@@ -43,6 +43,8 @@ export interface KnownApp {
     templateLabels: Record<string, string>;
     owners: string[];
     claims: string[];
+    /** The UIDs of those PVCs. Absent in the records of earlier releases. */
+    claimUids?: string[];
     /** Whether it had PVCs, backups or Consul data at any time. */
     hadData: boolean;
   };
@@ -70,11 +72,11 @@ interface Options {
   onDeleted(ref: AppRef, at: string): Promise<void>;
 }
 
-function claimsOf({ identities, leftoverClaims }: AppView): string[] {
+function claimsOf({ identities, leftoverClaims }: AppView) {
   return [
     ...identities.flatMap(it => it.volumes.flatMap(({ claim }) => claim ?? [])),
     ...leftoverClaims,
-  ].map(it => it.name);
+  ];
 }
 
 function hasData(view: AppView): boolean {
@@ -291,7 +293,15 @@ function rowOf(
 ): Row {
   const uid = appUidOf(statefulSet);
   const earlier = before?.uid === uid ? before.last : undefined;
-  const claims = new Set([...(earlier?.claims ?? []), ...claimsOf(view)]);
+  const present = claimsOf(view);
+  const claims = new Set([
+    ...(earlier?.claims ?? []),
+    ...present.map(it => it.name),
+  ]);
+  const claimUids = new Set([
+    ...(earlier?.claimUids ?? []),
+    ...present.flatMap(it => it.uid ?? []),
+  ]);
   const isLinked =
     view.entityRefs.length > 0 ||
     KUBERNETES_ID_ANNOTATION in statefulSet.labels;
@@ -314,6 +324,7 @@ function rowOf(
         ? earlier.owners
         : [...new Set(owners)],
     claims: [...claims].slice(-MAX_CLAIMS),
+    claimUids: [...claimUids].slice(-MAX_CLAIMS),
     hadData: earlier?.hadData || hasData(view),
   };
   return {

@@ -18,6 +18,7 @@ import {
   scheduleAlert,
   statusAlert,
   storeAlert,
+  toolAlert,
 } from '@stateful-apps/engine/notifications';
 import { AppOwners } from '../auth/owners';
 import { MAX_ENTRIES, TimelineStore } from '../history/timeline/TimelineStore';
@@ -40,6 +41,7 @@ export const OWNER_RULES: ReadonlyArray<{
   { kind: 'status', rule: statusAlert, topic: 'verdict', by: 'id' },
   { kind: 'loss', rule: lossAlert, topic: 'verdict', by: 'id' },
   { kind: 'schedule', rule: scheduleAlert, topic: 'backup', by: 'id' },
+  { kind: 'tool', rule: toolAlert, topic: 'backup', by: 'id' },
   { kind: 'store', rule: storeAlert, topic: 'backup', by: 'id' },
   { kind: 'keys', rule: keysAlert, topic: 'backup', by: 'id' },
   { kind: 'protection', rule: protectionAlert, topic: 'backup', by: 'name' },
@@ -106,10 +108,12 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
         owners.of(record).length > 0 ? owners.of(record) : view.entityRefs;
       if (audience.length === 0) continue;
       const isRevealed = (alert.existedAt ?? NaN) < upgrade.at;
+      // One Schedule or storage location fails for many apps at once.
+      const digestFrom = alert.kind === 'tool' ? 2 : DIGEST_FROM;
       grouped.push({
         ...alert,
         group: `${isRevealed ? 'upgrade' : alert.kind} ${[...audience].sort()}`,
-        digestFrom: isRevealed ? 1 : DIGEST_FROM,
+        digestFrom: isRevealed ? 1 : digestFrom,
         pausedUntil: isRevealed ? upgrade.endsAt : undefined,
       });
     }

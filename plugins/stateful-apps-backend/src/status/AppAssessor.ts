@@ -16,6 +16,7 @@ import {
   completedSet,
   nextClaimLosses,
   toolEvidenceLeftMs,
+  toolReportsLeftMs,
 } from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
 import { CauseReader } from '../probe/CauseReader';
@@ -132,6 +133,7 @@ export class AppAssessor {
         claimLosses: this.sources.claimRecords?.lossesOf(ref),
         restores: this.sources.claimRecords?.restoresOf(ref),
         mustSurvive: this.sources.backups?.mustSurvive,
+        ...watcher.tools.of(set),
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),
         ...(rebuild && { rebuild }),
@@ -192,6 +194,7 @@ export class AppAssessor {
         this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : LAGGING_MS,
       );
     app.scheduleWithOthers(toolEvidenceLeftMs(context));
+    app.scheduleWithOthers(toolReportsLeftMs(context));
     this.sources.causes?.observe(inputs, view);
     return {
       inputs,

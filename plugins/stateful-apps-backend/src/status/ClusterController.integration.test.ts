@@ -57,6 +57,7 @@ describe('ClusterController', () => {
     }
     const watcher: Pick<ClusterWatcher, 'store' | 'freshness'> = {
       store,
+      tools: { of: () => ({}) },
       snapshots: () => undefined,
       answeredAt: () => new Date(clock.now()).toISOString(),
       freshness: () =>

@@ -67,6 +67,8 @@ export interface AppSources {
     | 'claimLosses'
     | 'restores'
     | 'mustSurvive'
+    | 'velero'
+    | 'cronJob'
     | 'recovery'
     | 'restoreTrial'
     | 'backups'

@@ -24,6 +24,7 @@ import { SnapshotWatches } from './SnapshotWatches';
 import { applyEvent } from './store/applyEvent';
 import { DefaultClusterStore } from './store/DefaultClusterStore';
 import { TargetedReads } from './TargetedReads';
+import { ToolWatches } from './tools/ToolWatches';
 import {
   ClusterChange,
   ClusterStore,
@@ -77,6 +78,8 @@ export interface ClusterWatcherOptions {
   namespaces: readonly string[];
   /** Watches only `namespaces`, even with cluster-wide access. */
   isLimited?: boolean;
+  /** The namespaces in which Velero is read. Default: none. */
+  veleroNamespaces?: readonly string[];
   project: Project;
   clock: Clock;
   random: Random;
@@ -91,6 +94,7 @@ type SharedOptions = ClusterWatcherOptions &
 
 /** Watches every resource of one cluster into one store. */
 export class DefaultClusterWatcher implements ClusterWatcher {
+  readonly tools: ToolWatches;
   readonly #options: ClusterWatcherOptions;
   readonly #store = new DefaultClusterStore();
   readonly #states = new Map<ResourceName, ReflectorStates>();
@@ -135,16 +139,26 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       onStates: namespace => this.#touchAll(namespace),
       onOverdue: () => this.#noteShownState('pods'),
     });
-    this.#snapshots = new SnapshotWatches({
+    const optional = {
       cluster,
       store: this.#store,
       signal: this.#stop.signal,
-      optionsOf: resource => ({
+      optionsOf: (resource: ResourceName) => ({
         ...this.#reflectorOptions(resource),
         isLimited: options.isLimited ?? false,
       }),
+    };
+    this.#snapshots = new SnapshotWatches({
+      ...optional,
       onChange: () => this.#touchAll(undefined),
     });
+    this.tools = new ToolWatches(
+      {
+        ...optional,
+        touch: uids => (uids ? this.#touch(uids) : this.#touchAll(undefined)),
+      },
+      options.veleroNamespaces ?? [],
+    );
     this.#running = Promise.all([
       ...RESOURCE_NAMES.map(name => this.#watch(name)),
       this.#healthCheck.run(this.#stop.signal),
@@ -226,6 +240,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       this.#running,
       this.#targeted.stop(),
       this.#snapshots.ended(),
+      this.tools.ended(),
     ]);
   }
 
@@ -277,7 +292,11 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   }
 
   #apply(event: StoreEvent): void {
-    for (const uid of applyEvent(this.#store, event)) this.#touched.add(uid);
+    this.#touch(applyEvent(this.#store, event));
+  }
+
+  #touch(uids: Iterable<string>): void {
+    for (const uid of uids) this.#touched.add(uid);
     if (this.#touched.size > 0) this.#flushSoon();
   }
 

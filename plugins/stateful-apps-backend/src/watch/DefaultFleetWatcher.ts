@@ -15,6 +15,7 @@ import { Clock, sleep } from '../lib/clock';
 import { readNamespacesByCluster } from '../lib/config';
 import { DefaultClusterWatcher } from './DefaultClusterWatcher';
 import { RetryPolicy } from './RetryPolicy';
+import { readVeleroNamespaces } from './tools/ToolWatches';
 import {
   ClusterChange,
   FleetWatcher,
@@ -178,6 +179,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
       cluster: name,
       namespaces: only ?? this.#namespaces.get(name) ?? [],
       isLimited: only !== undefined,
+      veleroNamespaces: readVeleroNamespaces(this.#options.config),
       project: this.#options.project ?? projectObject,
       random: this.#random,
       onChange: change => this.#emit(change),

@@ -24,6 +24,8 @@ describe('docs/rbac/read.yaml', () => {
     );
     expect(granted.sort()).toEqual(
       Object.keys(RESOURCES)
+        // velero.yaml grants these, and only in Velero's namespace.
+        .filter(name => RESOURCES[name].group !== 'velero.io')
         .map(name => `list,watch ${RESOURCES[name].group}/${name}`)
         .sort(),
     );

@@ -4,6 +4,7 @@ import {
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppInputs,
   ClaimFacts,
   ControllerRevisionFacts,
   DisruptionBudgetFacts,
@@ -17,6 +18,7 @@ import {
   SnapshotContentFacts,
   SnapshotInputs,
   StatefulSetFacts,
+  VeleroInputs,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -168,6 +170,14 @@ export interface WatchCounters {
 export interface ClusterWatcher {
   readonly cluster: string;
   readonly store: ClusterStore;
+  /** The other backup tools. Asking starts their watches. */
+  readonly tools: {
+    of(set: StatefulSetFacts): Pick<AppInputs, 'velero' | 'cronJob'>;
+    velero(
+      namespace: string,
+      claims: readonly string[],
+    ): VeleroInputs | undefined;
+  };
   /** One entry for every resource. */
   freshness(scope?: FreshnessScope): WatchedFreshness[];
   /** The namespaces that are watched one by one. Empty with cluster-wide access. */

@@ -84,6 +84,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     retention: keys('last', 'daily', 'weekly'),
   },
   protection: keys('mustSurvive'),
+  velero: keys('namespaces'),
   adoptDatabaseOf: true,
   notifications: keys('enabled', 'delay'),
   ownership: keys(

@@ -1,6 +1,13 @@
 import { FactsByResource, ImageDefaults, ResourceName } from '../model';
 import { MemberDetector } from './detect/providers';
 import {
+  projectCronJob,
+  projectVeleroBackup,
+  projectVeleroLocation,
+  projectVeleroRecord,
+  projectVeleroSchedule,
+} from './project/backupTools';
+import {
   projectDisruptionBudget,
   projectEvent,
   projectNode,
@@ -47,6 +54,12 @@ const PROJECTORS: Projectors = {
   volumesnapshots: projectVolumeSnapshot,
   volumesnapshotclasses: projectVolumeSnapshotClass,
   volumesnapshotcontents: projectSnapshotContent,
+  schedules: projectVeleroSchedule,
+  backups: projectVeleroBackup,
+  backupstoragelocations: projectVeleroLocation,
+  podvolumebackups: projectVeleroRecord('files'),
+  datauploads: projectVeleroRecord('mover'),
+  cronjobs: projectCronJob,
 };
 
 /**

@@ -1,3 +1,4 @@
+import { VeleroOptIn } from './backupTools';
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
 import { PatroniFacts } from './replication';
@@ -120,6 +121,8 @@ export interface StatefulSetFacts extends ObjectFacts {
   };
   templateVolumes: PodVolumeFacts[];
   templateMounts: VolumeMountFacts[];
+  /** From the pod template. Absent without Velero's annotations. */
+  veleroOptIn?: VeleroOptIn;
   terminationGracePeriodSeconds: number;
   /**
    * The rules that spread its pods across nodes. Absent if they were not
@@ -228,6 +231,8 @@ export interface PodFacts extends ObjectFacts {
   /** Set if a security context keeps the pod, or a container, from starting as root. */
   isNonRoot?: true;
   patroni?: PatroniFacts;
+  /** Absent without Velero's annotations. */
+  veleroOptIn?: VeleroOptIn;
   /** Set if it has the annotation `karpenter.sh/do-not-disrupt`. */
   isDoNotDisrupt?: true;
   /** Set instead if that annotation is a duration: when it ends. */

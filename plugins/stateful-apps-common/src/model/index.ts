@@ -1,6 +1,7 @@
 export * from './advice';
 export * from './appOptions';
 export * from './backup';
+export * from './backupTools';
 export * from './create';
 export * from './detected';
 export * from './dryRun';

@@ -1,4 +1,5 @@
 import { BackupStatus } from './backup';
+import { CronJobInputs, VeleroInputs } from './backupTools';
 import { ChangeFacts } from './create';
 import {
   ClaimFacts,
@@ -347,6 +348,7 @@ export interface AppInputs {
   /** The PVCs that took the place of a PVC of an earlier StatefulSet with this name and source. */
   replacedClaims?: ReadonlyArray<{
     uid: string;
+    formerUid?: string;
     formerCreatedAt?: string;
     /** Set if the earlier PVC had another name, and so may still exist. */
     formerName?: string;
@@ -355,6 +357,10 @@ export interface AppInputs {
   claimLosses?: Readonly<Record<string, ClaimLoss>>;
   /** The restores that earlier assessments found. Their PVCs can be gone. */
   restores?: readonly RecordedRestore[];
+  /** Absent without Velero, or without the permission to read it. */
+  velero?: VeleroInputs;
+  /** Absent unless the app's annotation names a CronJob. */
+  cronJob?: CronJobInputs;
   /** `statefulApps.protection.mustSurvive`. Default: `pvc` and `node`. */
   mustSurvive?: readonly LossKind[];
   /** Absent unless this plugin's backups are enabled for the app. */

@@ -1,3 +1,4 @@
+import { ToolRestore } from './protection';
 import { AppRef } from './ref';
 import { RetainedSetsView } from './retainedSnapshots';
 import { ClaimView } from './volumeView';
@@ -50,6 +51,8 @@ export interface AppRemains {
   snapshotContents?: string[];
   /** The backups of every app of its name, newest first. */
   backups: Array<{ id: string; createdAt: string }>;
+  /** The newest Velero Backups with its deleted PVCs. Omitted if empty. */
+  restores?: ToolRestore[];
   /** The lists that may be incomplete, because their source could not be read. */
   unknown: Array<
     | 'claims'

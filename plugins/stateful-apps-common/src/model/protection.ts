@@ -94,6 +94,26 @@ export interface RestoreTrial {
   triedAt: string;
 }
 
+/** How another backup tool works for an app. @public */
+export interface BackupToolStatus {
+  /** Such as `Velero schedule nightly` or `CronJob dump`. */
+  name: string;
+  /** `idle` is paused, or was not asked to copy all data. */
+  state: 'failing' | 'unknown' | 'idle' | 'working';
+  /** The cause and the fix, in English sentences. Absent for `working`. */
+  reason?: string;
+}
+
+/** A Velero Backup with a proven copy of lost PVCs, and how to restore it. This plugin never runs the steps. @public */
+export interface ToolRestore {
+  backup: string;
+  takenAt: string;
+  claims: string[];
+  /** Show it before the steps. */
+  warning: string;
+  steps: Array<{ sentence: string; command: string }>;
+}
+
 /** Whether an app's data can be brought back. Only evidence gives `protected`. @public */
 export interface Protection {
   state: ProtectionState;
@@ -114,6 +134,10 @@ export interface Protection {
   };
   /** The answers for each PVC with data. Only in an app's view, and only with `survives`. */
   volumes?: ProtectedVolume[];
+  /** Velero's Schedules and the CronJob that apply. Only in an app's view. */
+  tools?: BackupToolStatus[];
+  /** The Velero Backups with the data of an open loss. Only in an app's view. */
+  restores?: ToolRestore[];
   /** Set if the state is `unknown` until a scheduled run has finished. */
   isPending?: true;
   /** Set if the app has no schedule, and a schedule would not protect it. */

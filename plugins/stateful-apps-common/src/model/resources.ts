@@ -1,4 +1,11 @@
 import {
+  CronJobFacts,
+  VeleroBackupFacts,
+  VeleroLocationFacts,
+  VeleroRecordFacts,
+  VeleroScheduleFacts,
+} from './backupTools';
+import {
   ClaimFacts,
   ControllerRevisionFacts,
   DisruptionBudgetFacts,
@@ -34,7 +41,13 @@ export type ResourceName =
   | 'endpointslices'
   | 'volumesnapshots'
   | 'volumesnapshotclasses'
-  | 'volumesnapshotcontents';
+  | 'volumesnapshotcontents'
+  | 'schedules'
+  | 'backups'
+  | 'backupstoragelocations'
+  | 'podvolumebackups'
+  | 'datauploads'
+  | 'cronjobs';
 
 /** Where a resource is served and what its objects are called. */
 export interface ResourceDefinition {
@@ -47,6 +60,7 @@ export interface ResourceDefinition {
 }
 
 const SNAPSHOT_GROUP = 'snapshot.storage.k8s.io';
+const VELERO_GROUP = 'velero.io';
 
 /** Every watched resource. */
 export const RESOURCES: Readonly<Record<ResourceName, ResourceDefinition>> = {
@@ -155,11 +169,55 @@ export const RESOURCES: Readonly<Record<ResourceName, ResourceDefinition>> = {
     version: 'v1',
     namespaced: false,
   },
+  schedules: {
+    name: 'schedules',
+    kind: 'Schedule',
+    group: VELERO_GROUP,
+    version: 'v1',
+    namespaced: true,
+  },
+  backups: {
+    name: 'backups',
+    kind: 'Backup',
+    group: VELERO_GROUP,
+    version: 'v1',
+    namespaced: true,
+  },
+  backupstoragelocations: {
+    name: 'backupstoragelocations',
+    kind: 'BackupStorageLocation',
+    group: VELERO_GROUP,
+    version: 'v1',
+    namespaced: true,
+  },
+  podvolumebackups: {
+    name: 'podvolumebackups',
+    kind: 'PodVolumeBackup',
+    group: VELERO_GROUP,
+    version: 'v1',
+    namespaced: true,
+  },
+  datauploads: {
+    name: 'datauploads',
+    kind: 'DataUpload',
+    group: VELERO_GROUP,
+    version: 'v2alpha1',
+    namespaced: true,
+  },
+  cronjobs: {
+    name: 'cronjobs',
+    kind: 'CronJob',
+    group: 'batch',
+    version: 'v1',
+    namespaced: true,
+  },
 };
 
-/** The names of the {@link RESOURCES} that every cluster serves, in a stable order. */
+/** The names of the {@link RESOURCES} that are watched in every cluster, in a stable order. */
 export const RESOURCE_NAMES = Object.values(RESOURCES)
-  .filter(({ group }) => group !== SNAPSHOT_GROUP)
+  .filter(
+    ({ group }) => ![SNAPSHOT_GROUP, VELERO_GROUP, 'batch'].includes(group),
+  )
   .map(({ name }) => name);
 
 /**
@@ -209,4 +267,10 @@ export interface FactsByResource {
   volumesnapshots: VolumeSnapshotFacts;
   volumesnapshotclasses: VolumeSnapshotClassFacts;
   volumesnapshotcontents: SnapshotContentFacts;
+  schedules: VeleroScheduleFacts;
+  backups: VeleroBackupFacts;
+  backupstoragelocations: VeleroLocationFacts;
+  podvolumebackups: VeleroRecordFacts;
+  datauploads: VeleroRecordFacts;
+  cronjobs: CronJobFacts;
 }

@@ -9,6 +9,8 @@ const OPTIONS: Readonly<Record<SetupGrantName, string | null>> = {
   'read-inspect': '',
   'read-snapshots': '',
   'read-snapshot-classes': '',
+  'read-cronjobs': '',
+  'read-velero': '--features velero',
   probe: '',
   'probe-logs': '',
   'probe-connect': '--port-forward',
@@ -31,6 +33,7 @@ const ELSEWHERE: readonly SetupGrantName[] = [
   'read-cluster',
   'read-snapshot-classes',
   'read-leases',
+  'read-velero',
   'probe-prometheus',
   'repair-volumes',
 ];

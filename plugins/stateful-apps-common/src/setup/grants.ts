@@ -9,6 +9,8 @@ export type SetupGrantName =
   | 'read-inspect'
   | 'read-snapshots'
   | 'read-snapshot-classes'
+  | 'read-cronjobs'
+  | 'read-velero'
   | 'probe'
   | 'probe-logs'
   | 'probe-connect'
@@ -81,6 +83,23 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     rules: [
       ['list watch', 'volumesnapshotclasses.snapshot.storage.k8s.io'],
       ['list watch', 'volumesnapshotcontents.snapshot.storage.k8s.io'],
+    ],
+  },
+  'read-cronjobs': {
+    file: 'read.yaml',
+    kind: 'ClusterRole',
+    role: 'stateful-apps-read',
+    rules: [['list watch', 'cronjobs.batch']],
+  },
+  'read-velero': {
+    file: 'velero.yaml',
+    kind: 'Role',
+    role: 'stateful-apps-read-velero',
+    rules: [
+      [
+        'list watch',
+        'schedules.velero.io backups.velero.io backupstoragelocations.velero.io podvolumebackups.velero.io datauploads.velero.io',
+      ],
     ],
   },
   'read-leases': {

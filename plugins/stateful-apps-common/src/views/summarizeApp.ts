@@ -45,7 +45,7 @@ export function summarizeApp(view: AppView): AppSummary {
     ...(view.hasSingleCopy && { hasSingleCopy: true }),
     ...(view.hasUnknownCopies && { hasUnknownCopies: true }),
     ...(view.hasBackupTool && { hasBackupTool: true }),
-    ...(view.protection && { protection: withoutVolumes(view.protection) }),
+    ...(view.protection && { protection: withoutDetails(view.protection) }),
     ...(view.backup && { backup: view.backup }),
     ...(view.snapshots?.newestAt && { snapshotAt: view.snapshots.newestAt }),
   };
@@ -81,6 +81,11 @@ export function fullestPercent({ identities }: AppView): number | undefined {
   return fullest;
 }
 
-function withoutVolumes({ volumes: _, ...protection }: Protection): Protection {
+function withoutDetails({
+  volumes: _volumes,
+  tools: _tools,
+  restores: _restores,
+  ...protection
+}: Protection): Protection {
   return protection;
 }

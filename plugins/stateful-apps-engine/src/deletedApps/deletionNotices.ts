@@ -4,6 +4,7 @@ import {
   describeUnknown,
   formatAppName,
   listFirst,
+  nameRestore,
   wholeSeconds,
 } from '../common';
 import { Notice } from '../notifications/Finding';
@@ -50,6 +51,7 @@ function copiesOf(app: DeletedAppView): string[] {
       `Retained VolumeSnapshotContents, which you can import from the app's page: ${listFirst(snapshotContents)}.`,
     backups.length > 0 &&
       `Backups: ${backups.length}, the newest from ${wholeSeconds(backups[0].createdAt)}.`,
+    ...(app.restores ?? []).map(it => `${nameRestore(it)}.`),
   ].filter(it => it !== false);
 }
 

@@ -94,6 +94,40 @@ export const scheduleAlert: AlertRule = ({ view, schedule, delayMs }, told) => {
     : ended(`The failing schedule of ${name} no longer applies`, reason);
 };
 
+const failingTools = ({ protection }: AppView) =>
+  protection?.tools?.filter(it => it.state === 'failing') ?? [];
+
+/** Velero or a CronJob fails, even if another copy keeps the app Protected. */
+export const toolAlert: AlertRule = ({ view }, told) => {
+  const failing = failingTools(view);
+  if (failing.length === 0 && !told) return undefined;
+  const name = formatAppName(view.ref);
+  if (failing.length > 0)
+    return {
+      told: FAILING,
+      delayMs: UNPROTECTED_MS,
+      notice: {
+        title: `${failing[0].name} is failing for ${name}`,
+        description: failing.map(it => it.reason).join(' '),
+        severity: 'high',
+      },
+    };
+  const { state, reason = '', tools = [] } = view.protection ?? {};
+  const isIn = (wanted: string) => tools.some(it => it.state === wanted);
+  if (!state || isBlind(view) || (isIn('unknown') && !isIn('working')))
+    return undefined;
+  return isIn('working')
+    ? ended(`The backup tool of ${name} no longer fails`, reason)
+    : {
+        ...ended(
+          `The failing backup tool of ${name} no longer applies`,
+          reason,
+        ),
+        // After a restart, the tool has not been read yet.
+        delayMs: UNPROTECTED_MS,
+      };
+};
+
 /** Backups that were verified are gone, or cannot be read. A new backup does not bring them back. */
 export const storeAlert: AlertRule = ({ view, schedule }, told) => {
   if (!schedule?.lost && !(told && schedule)) return undefined;
@@ -160,6 +194,7 @@ export const protectionAlert: AlertRule = (
   const isCovered =
     verdict.state === 'needs-person' ||
     isFailing(schedule) ||
+    failingTools(view).length > 0 ||
     (loss && !loss.warning);
   if (!(told ?? isRevealed) || isCovered || isBlind(view)) return undefined;
   const isAwaited =

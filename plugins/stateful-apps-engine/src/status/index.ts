@@ -14,6 +14,8 @@ export * from './needsNormalEvents';
 export * from './placement/placement';
 export * from './placement/scheduler';
 export * from './protection/snapshotEvidence';
+export { toolReportsLeftMs } from './protection/tools/toolReports';
+export { veleroRestores } from './protection/tools/veleroRestores';
 export * from './replication/selectors';
 export * from './replication/siblings';
 export * from './rollout/describeStopping';

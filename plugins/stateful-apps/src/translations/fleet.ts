@@ -79,6 +79,11 @@ export const fleetMessages = {
     unknown: 'Unknown',
     protected: 'Protected',
     'no-data': 'No data',
+    velero: {
+      has: 'Velero backup {{backup}} has {{claims}} from {{time}}.',
+      show: 'Show the restore steps',
+      hide: 'Hide the restore steps',
+    },
     newest: 'Saved',
     every: 'Interval: {{interval}}',
     next: 'Next:',

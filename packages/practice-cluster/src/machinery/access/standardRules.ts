@@ -126,6 +126,7 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
         apiGroups: ['policy'],
         resources: ['poddisruptionbudgets'],
       },
+      { verbs: READ, apiGroups: ['batch'], resources: ['cronjobs'] },
       {
         verbs: READ,
         apiGroups: ['snapshot.storage.k8s.io'],

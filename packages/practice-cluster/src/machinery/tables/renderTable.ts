@@ -34,9 +34,9 @@ export function renderTable(
   { now, includeObject, withColumns }: TableOptions,
 ) {
   // kubectl shows no columns where there are no rows.
-  const table = resourceByName(resource).alwaysEmpty
-    ? PLAIN_TABLE
-    : TABLES.get(resource);
+  const { alwaysEmpty, group } = resourceByName(resource);
+  const table =
+    alwaysEmpty || group === 'velero.io' ? PLAIN_TABLE : TABLES.get(resource);
   if (!table) throw new Error(`No table for ${resource}`);
   return {
     kind: 'Table',

@@ -1,12 +1,18 @@
-import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import {
+  ANNOTATION_BACKUP_CRONJOB,
+  ResourceName,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   copiedAppOf,
   FactsByResource,
+  isGlob,
   NodeFacts,
   originOfClaim,
   parseAsideClaim,
   PodFacts,
   StatefulSetFacts,
+  VeleroRecordFacts,
+  VeleroScope,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { maySelect, setNameOfClaim } from '@stateful-apps/engine/status';
 import { DefaultClusterStore } from './DefaultClusterStore';
@@ -56,6 +62,17 @@ const FINDERS: Finders = {
       ? byClaim(store, namespace, snapshot.claim)
       : uidsOf(store.indexes.setsByNamespace.get(namespace));
   },
+  schedules: byScope,
+  backups: (store, backup) => (backup.outcome ? byScope(store, backup) : []),
+  backupstoragelocations: store => uidsOf([...store.all('statefulsets')]),
+  podvolumebackups: byRecord,
+  datauploads: byRecord,
+  cronjobs: (store, { namespace = '', name }) =>
+    uidsOf(
+      store.indexes.setsByNamespace
+        .get(namespace)
+        .filter(it => it.annotations[ANNOTATION_BACKUP_CRONJOB] === name),
+    ),
   nodes: byNode,
 
   events: (store, { involved, namespace }) => {
@@ -180,6 +197,26 @@ function byClaim(
       : []),
     ...uidsOf(setsByClaimStem.get(stem)),
   ];
+}
+
+function byScope(
+  store: DefaultClusterStore,
+  { scope: { namespaces } }: { scope: VeleroScope },
+): string[] {
+  return uidsOf(
+    namespaces.length === 0 || namespaces.some(isGlob)
+      ? [...store.all('statefulsets')]
+      : namespaces.flatMap(it => store.indexes.setsByNamespace.get(it)),
+  );
+}
+
+function byRecord(
+  store: DefaultClusterStore,
+  { claim }: VeleroRecordFacts,
+): string[] {
+  const { namespace, name } =
+    store.get('persistentvolumeclaims', claim.uid) ?? claim;
+  return byClaim(store, namespace, name);
 }
 
 /** StatefulSets with a pod on the node, or with a volume pinned to it. */

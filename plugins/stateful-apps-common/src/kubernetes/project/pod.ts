@@ -11,6 +11,7 @@ import {
 } from '../../lib/json';
 import { PodFacts, TolerationFacts } from '../../model';
 import { parseQuantity } from '../parseQuantity';
+import { projectVeleroOptIn } from './backupTools';
 import { projectContainers } from './containers';
 import {
   projectFinalizers,
@@ -178,6 +179,7 @@ export function projectPod(raw: unknown): PodFacts | undefined {
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;
   Object.assign(facts, projectDoNotDisrupt(meta.metadata.annotations, status));
+  Object.assign(facts, projectVeleroOptIn(meta.metadata.annotations));
   const patroni = projectPatroni(meta.metadata.annotations);
   if (patroni) facts.patroni = patroni;
   const finalizers = projectFinalizers(meta.metadata);

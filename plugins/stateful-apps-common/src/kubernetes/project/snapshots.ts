@@ -30,7 +30,8 @@ function projectImages(text: unknown): Pick<VolumeSnapshotFacts, 'images'> {
     : {};
 }
 
-function projectLocation(
+/** Reads the value of `stateful-apps.io/copy-location`. */
+export function projectLocation(
   value: unknown,
 ): Pick<VolumeSnapshotClassFacts, 'copyLocation'> {
   if (value === undefined) return {};

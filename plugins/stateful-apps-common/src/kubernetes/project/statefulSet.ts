@@ -37,6 +37,7 @@ import {
   projectOwner,
   projectSelector,
 } from './metadata';
+import { projectVeleroOptIn } from './backupTools';
 import { projectPeerSelectors, projectPodSettings } from './podSettings';
 import { projectMounts, projectVolumes } from './podVolumes';
 import {
@@ -258,6 +259,7 @@ export function projectStatefulSet(
     minReadySeconds: asCount(spec.minReadySeconds),
     ...selector,
     templateLabels,
+    ...projectVeleroOptIn(asRecord(template?.metadata)?.annotations),
     claimTemplates: asList(spec.volumeClaimTemplates, 32).flatMap(
       item => projectClaimTemplate(item) ?? [],
     ),

@@ -33,6 +33,13 @@ function remedyOf(
 ): Pick<AdviceFinding, 'remedy' | 'where' | 'commands' | 'requests'> {
   const { context, set, kind, source } = subject;
   const isConsul = kind === 'consul';
+  const { reason, tools } = protectionOf(context);
+  if (tools?.some(it => it.reason && reason.startsWith(it.reason))) {
+    return {
+      remedy: "Fix the cause. The tool's next run then protects the data.",
+      where: "In the backup tool, or in the app's manifest.",
+    };
+  }
   if (protectionOf(context).state === 'failing') {
     return {
       remedy: 'Fix the cause. A failed run is retried automatically.',

@@ -5,31 +5,24 @@ import {
   ProtectedVolume,
   Protection,
   SurvivalAnswer,
+  SurvivingCopy,
   VolumeSnapshotFacts,
 } from '../../common';
 import { AssessContext } from '../context';
 import {
   snapshotStorage,
-  SnapshotStorage,
   SURVIVES_NOTHING,
   survivesAt,
 } from '../volumes/snapshotStorage';
+import { Copy, covers } from './Copy';
+import { doubtAbout, whyNotOnClaims } from './doubts';
 import {
   appData,
   declaredTool,
   scheduledEvidence,
   toolEvidence,
 } from './snapshotEvidence';
-
-/** The copy of one PVC that a working schedule has made last. */
-export interface Copy extends SnapshotStorage {
-  /** The PVC or, for Consul's backups, the app. */
-  of: string;
-  /** What took it, as the subject of a sentence. */
-  source: string;
-  takenAt?: string;
-  snapshot?: VolumeSnapshotFacts;
-}
+import { toolReports } from './tools/toolReports';
 
 function backupCopies({ set, inputs }: AssessContext): Copy[] {
   const { isScheduled, error, status, location } = inputs.backups ?? {};
@@ -37,7 +30,9 @@ function backupCopies({ set, inputs }: AssessContext): Copy[] {
   const survives = survivesAt(location ?? 'storage', { namespace: 'yes' });
   if (!location) survives.cluster.basis = 'assumed';
   const source = 'Verified backups';
-  return [{ of: set.name, source, takenAt: status.lastAt, survives }];
+  return [
+    { of: set.name, isWhole: true, source, takenAt: status.lastAt, survives },
+  ];
 }
 
 function snapshotCopies(context: AssessContext): Copy[] {
@@ -70,7 +65,7 @@ export function bestCopy(
 ): Copy | undefined {
   const rank = (it: Copy) => ANSWERS.indexOf(it.survives[loss].answer);
   return copies
-    .filter(it => it.of === of)
+    .filter(it => covers(it, of))
     .sort(
       (a, b) =>
         rank(a) - rank(b) || (b.takenAt ?? '').localeCompare(a.takenAt ?? ''),
@@ -83,24 +78,57 @@ export const perLoss = <T>(valueOf: (loss: LossKind) => T) =>
     T
   >;
 
+const UNKNOWN = perLoss((): SurvivingCopy => ({ answer: 'unknown' }));
+
+/** A copy that may lack the data promises nothing. Each source is doubted alone, so that it cannot spoil another. */
+function withDoubts(context: AssessContext, copies: Copy[]): Copy[] {
+  if (copies.length === 0 || copies[0].isWhole) return copies;
+  if (whyNotOnClaims(context)) return [];
+  const shared = doubtAbout(context, copies);
+  return copies.map(copy => {
+    const { doubt = shared, survives } = copy;
+    if (!doubt) return copy;
+    return {
+      ...copy,
+      doubt,
+      whyUnknown: doubt,
+      survives: perLoss(loss =>
+        survives[loss].answer === 'no' ? survives[loss] : UNKNOWN[loss],
+      ),
+    };
+  });
+}
+
 /** The app's current copies, and the losses that each PVC survives with them. */
 export const currentCopies = memoize(
   (
     context: AssessContext,
-  ): { copies: Copy[]; isComplete: boolean } & Pick<
-    Protection,
-    'survives' | 'volumes'
-  > => {
+  ): { copies: Copy[] } & Pick<Protection, 'survives' | 'volumes'> => {
     const backups = backupCopies(context);
-    const copies = backups.length > 0 ? backups : snapshotCopies(context);
-    if (copies.length === 0) return { copies, isComplete: false };
+    const reports = toolReports(context);
+    const sources = reports.map(it => it.copies);
+    const copies =
+      backups.length > 0
+        ? [...backups, ...sources.flat().filter(it => it.isWhole)]
+        : [snapshotCopies(context), ...sources].flatMap(it =>
+            withDoubts(context, it),
+          );
+    if (copies.length === 0) return { copies };
+    const { claims } = appData(context);
     const names =
-      backups.length > 0 ? [backups[0].of] : appData(context).claims;
+      backups.length > 0 || claims.length === 0 ? [context.set.name] : claims;
+    const mayBeCopied = (name: string) =>
+      reports.some(({ gaps }) =>
+        gaps.some(
+          ({ state, isPending, of = name }) =>
+            state === 'unknown' && !isPending && of === name,
+        ),
+      );
     const volumes = names.map((name): ProtectedVolume => ({
       name,
       ...perLoss(loss => {
         const {
-          survives = SURVIVES_NOTHING,
+          survives = mayBeCopied(name) ? UNKNOWN : SURVIVES_NOTHING,
           source,
           takenAt,
         } = bestCopy(copies, name, loss) ?? {};
@@ -110,7 +138,6 @@ export const currentCopies = memoize(
     }));
     return {
       copies,
-      isComplete: names.every(name => copies.some(it => it.of === name)),
       volumes,
       survives: perLoss(loss =>
         ANSWERS.findLast(answer =>

@@ -4,7 +4,7 @@ import { assessMembers } from '../members/assessMembers';
 import { dataWithFewCopies, nameData } from '../members/memberData';
 import { appearsToReplicate, dataVolumes } from '../volumes/copies';
 import { identityVolumes, isWithin, locateData } from '../volumes/dataLocation';
-import { Copy } from './currentCopies';
+import { Copy } from './Copy';
 import { appData } from './snapshotEvidence';
 
 const STATE_VOLUMES = `name the volumes with data in the annotation ${ANNOTATION_DATA_VOLUMES}.`;
@@ -63,12 +63,11 @@ export function needsAtomicCopy(context: AssessContext): boolean {
 export const NOT_ATOMIC =
   "The storage driver copies the files one after another while the app runs, so they may not restore. Use the app's own backup tool, or storage with atomic snapshots.";
 
-/** Why snapshots of all PVCs may still not bring the data back. */
+/** Why one source's copies of all PVCs may still not bring the data back. */
 export function doubtAbout(
   context: AssessContext,
   copies: readonly Copy[],
 ): string | undefined {
-  if (!copies[0].snapshot) return undefined;
   const { isSplit, offClaims } = appData(context);
   const live = copies.filter(it => !it.snapshot?.isOfStoppedApp);
   if (live.some(it => it.isNotAtomic) && needsAtomicCopy(context))
@@ -76,6 +75,6 @@ export function doubtAbout(
   if (isSplit && live.length > 0)
     return `A replica's data is on several PVCs, which were saved at different moments. Use the app's own backup tool. If only one PVC has data, ${STATE_VOLUMES}`;
   return offClaims.length > 0
-    ? `The PVCs have snapshots, but "${offClaims[0].name}" may hold data too, and is not on a PVC. If it holds none, ${STATE_VOLUMES}`
+    ? `The PVCs have ${copies[0].snapshot ? 'snapshots' : 'backups'}, but "${offClaims[0].name}" may hold data too, and is not on a PVC. If it holds none, ${STATE_VOLUMES}`
     : whyMaybeNotOnClaims(context);
 }

@@ -1,7 +1,7 @@
 import { listNames, LOSS_KINDS, LossKind, Protection } from '../../common';
 import { AssessContext } from '../context';
-import { bestCopy, Copy, currentCopies, perLoss } from './currentCopies';
-import { doubtAbout, whyNotOnClaims } from './doubts';
+import { Copy, covers } from './Copy';
+import { bestCopy, currentCopies } from './currentCopies';
 
 const DEFAULT_LOSSES: readonly LossKind[] = ['pvc', 'node'];
 
@@ -23,7 +23,7 @@ const lostWith = (copy: Copy, loss: LossKind) =>
     : 'are lost with';
 
 /** The losses that the copies need not survive, and do not. */
-function describeLimits(context: AssessContext): string {
+function describeLimits(context: AssessContext, subject: string): string {
   const { volumes = [] } = currentCopies(context);
   const lost = LOSS_KINDS.filter(loss =>
     volumes.some(it => it[loss].answer !== 'yes'),
@@ -35,16 +35,21 @@ function describeLimits(context: AssessContext): string {
     ),
   );
   const names = lost.map(it => nameLoss(it)).join(' or ');
-  return ` They ${isCertain ? 'are' : 'may be'} lost with ${names}.`;
+  return ` ${subject} ${isCertain ? 'are' : 'may be'} lost with ${names}.`;
 }
 
 /** The state that the current copies give, if they cover all data. */
 export function judgeCopies(
   context: AssessContext,
 ): Pick<Protection, 'state' | 'reason'> | undefined {
-  const { copies, isComplete, volumes = [] } = currentCopies(context);
-  if (!isComplete || (copies[0].snapshot && whyNotOnClaims(context)))
+  const { copies, volumes } = currentCopies(context);
+  if (!volumes?.every(({ name }) => copies.some(it => covers(it, name))))
     return undefined;
+  /** The flaw of a PVC's copies, if none of them is free of it. */
+  const flawOf = (key: 'whyUnusable' | 'doubt') =>
+    volumes
+      .map(({ name }) => copies.filter(it => covers(it, name)))
+      .find(own => own.every(it => it[key]))?.[0][key];
   const required = LOSS_KINDS.filter(it =>
     (context.inputs.mustSurvive ?? DEFAULT_LOSSES).includes(it),
   );
@@ -55,7 +60,7 @@ export function judgeCopies(
       copy: bestCopy(copies, it.name, loss)!,
     })),
   );
-  const unusable = copies.find(it => it.whyUnusable)?.whyUnusable;
+  const unusable = flawOf('whyUnusable');
   if (unusable) return { state: 'unprotected', reason: unusable };
   const lost = cells.find(it => it.answer === 'no');
   // No statement about the location helps if a known answer is No.
@@ -63,38 +68,25 @@ export function judgeCopies(
     lost && lost.basis !== 'assumed'
       ? undefined
       : cells.find(it => it.answer === 'unknown');
-  const doubt = doubtAbout(context, copies) ?? unknown?.copy.whyUnknown;
+  const doubt = flawOf('doubt') ?? unknown?.copy.whyUnknown;
   if (doubt) return { state: 'unknown', reason: doubt };
   if (lost) {
     const { copy, loss } = lost;
-    const what = copy.snapshot ? 'snapshots' : 'backups';
+    const [what, fix] = copy.snapshot
+      ? ['snapshots', FIXES[loss]]
+      : ['backups', `Add a backup outside ${nameLoss(loss)}.`];
     return {
       state: 'local',
-      reason: `The ${what} of ${copy.of} ${lostWith(copy, loss)} ${nameLoss(loss, copy.node)}. ${FIXES[loss]}`,
+      reason: `The ${what} of ${copy.of} ${lostWith(copy, loss)} ${nameLoss(loss, copy.node)}. ${fix}`,
     };
   }
-  const sources = listNames([...new Set(copies.map(it => it.source))]);
+  const sound = copies.filter(it => !it.doubt && !it.whyUnusable);
+  const sources = [...new Set(sound.map(it => it.source))];
+  const summary = sources.length === 1 && sound[0].summary;
   return {
     state: 'protected',
-    reason: `${sources} cover all data.${describeLimits(context)}`,
-  };
-}
-
-/** The answers to show. A copy that may lack the data promises nothing. */
-export function survivalOf(
-  context: AssessContext,
-): Pick<Protection, 'survives' | 'volumes'> {
-  const { copies, survives, volumes } = currentCopies(context);
-  if (!survives || !volumes || (copies[0].snapshot && whyNotOnClaims(context)))
-    return {};
-  if (!doubtAbout(context, copies)) return { survives, volumes };
-  return {
-    survives: perLoss(loss => (survives[loss] === 'no' ? 'no' : 'unknown')),
-    volumes: volumes.map(it => ({
-      name: it.name,
-      ...perLoss(loss =>
-        it[loss].answer === 'no' ? it[loss] : ({ answer: 'unknown' } as const),
-      ),
-    })),
+    reason: summary
+      ? summary + describeLimits(context, 'The copies')
+      : `${listNames(sources)} cover all data.${describeLimits(context, 'They')}`,
   };
 }

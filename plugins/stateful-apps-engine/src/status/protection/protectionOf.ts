@@ -12,17 +12,22 @@ import {
 import { hasLostData } from '../checks/app/volumeLost';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
+import { findLosses } from '../volumes/findLosses';
 import {
   snapshotClassFor,
   usableSnapshots,
   whyNeverRestored,
 } from '../volumes/snapshots';
 import { snapshotStorage } from '../volumes/snapshotStorage';
+import { covers, Gap } from './Copy';
 import { currentCopies } from './currentCopies';
 import { describeRetention } from './describeRetention';
 import { whyNotOnClaims } from './doubts';
-import { judgeCopies, survivalOf } from './judgeCopies';
+import { judgeCopies } from './judgeCopies';
 import { appData, declaredTool, NO_SNAPSHOT_CRDS } from './snapshotEvidence';
+import { findGap, toolReports, toolStatuses } from './tools/toolReports';
+import { veleroCopyTimes } from './tools/velero';
+import { restoresOfLosses } from './tools/veleroRestores';
 
 /** The reason for a state, or nothing if the app is not in it. */
 type Rule = (context: AssessContext) => string | undefined;
@@ -143,10 +148,10 @@ function whyPending(context: AssessContext): string | undefined {
   if (saves === 'snapshot' && whyNotOnClaims(context)) return undefined;
   const { copies, volumes } = currentCopies(context);
   const uncovered = volumes?.find(({ name }) =>
-    copies.every(it => it.of !== name),
+    copies.every(it => !covers(it, name)),
   );
   if (state !== 'active')
-    return uncovered && !copies[0].snapshot?.auto
+    return uncovered && copies[0].snapshot && !copies[0].snapshot.auto
       ? `${copies[0].source} do not cover ${uncovered.name} yet.`
       : undefined;
   if (!status) return 'The status of the schedule has not been read yet.';
@@ -167,11 +172,19 @@ const declared: Rule = context => {
   const { consul } = context.set.app;
   const tool =
     declaredTool(context) ?? (consul?.snapshotAgent && 'A snapshot agent');
-  return tool ? `${tool} is declared, not verified.` : undefined;
+  const isRead =
+    tool &&
+    toolReports(context).some(it =>
+      it.name.toLowerCase().startsWith(`${tool.toLowerCase()} `),
+    );
+  return tool && !isRead ? `${tool} is declared, not verified.` : undefined;
 };
 
 function whyUnprotected(context: AssessContext): string {
-  const obstacle = whyNotSchedulable(context);
+  const obstacle =
+    (!whyNotOnClaims(context) &&
+      findGap(toolReports(context), 'idle')?.reason) ||
+    whyNotSchedulable(context);
   if (obstacle) return obstacle;
   return annotatedSchedule(context) === 'off'
     ? 'The schedule is off. Set a schedule.'
@@ -190,6 +203,26 @@ function judgeLoss(context: AssessContext): Judged | undefined {
   };
 }
 
+function judgeGap(
+  context: AssessContext,
+  state: Exclude<Gap['state'], 'idle'>,
+): Judged | undefined {
+  const { reason, isPending } = findGap(toolReports(context), state) ?? {};
+  return reason
+    ? { state, reason, ...(isPending && { isPending }) }
+    : undefined;
+}
+
+/** What another tool may have saved, unless this plugin's own evidence says more. */
+function judgeUnknownTool(context: AssessContext): Judged | undefined {
+  const found = judgeGap(context, 'unknown');
+  return found &&
+    !whyPending(context) &&
+    (context.inputs.cronJob || !whyNotOnClaims(context))
+    ? found
+    : undefined;
+}
+
 /** The first match wins. */
 function judge(context: AssessContext): Judged {
   const when = (state: Protection['state'], rule: Rule) => {
@@ -201,7 +234,11 @@ function judge(context: AssessContext): Judged {
   const copies = judgeCopies(context);
   if (copies?.state === 'protected') return copies;
   const found =
-    when('failing', failing) ?? copies ?? when('unknown', unreadable);
+    when('failing', failing) ??
+    judgeGap(context, 'failing') ??
+    (copies?.state === 'unknown' ? copies : judgeUnknownTool(context)) ??
+    copies ??
+    when('unknown', unreadable);
   if (found) return found;
   const pending = when('unknown', whyPending);
   if (pending) return { ...pending, isPending: true };
@@ -244,12 +281,17 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
   const [newestAt] = [
     context.inputs.backups?.status?.lastAt,
     usableSnapshots(context)[0]?.takenAt,
+    context.inputs.cronJob?.job?.succeededAt,
+    ...new Set(veleroCopyTimes(context)),
   ]
     .flatMap(it => it ?? [])
     .sort((a, b) => Date.parse(b) - Date.parse(a));
   const judged = judge(context);
   const { timing: schedule, state } = scheduleOf(context);
   const lastRestore = lastRestoreOf(context);
+  const { survives, volumes } = currentCopies(context);
+  const tools = judged.state === 'no-data' ? [] : toolStatuses(context);
+  const restores = restoresOfLosses(context, findLosses(context));
   return {
     ...judged,
     reason:
@@ -260,6 +302,8 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
     ...(schedule && state !== 'off' && { schedule }),
     ...(isUnschedulable(context) && { isUnschedulable: true }),
     ...(lastRestore && { lastRestore }),
-    ...(!hasLostData(context) && survivalOf(context)),
+    ...(survives && !hasLostData(context) && { survives, volumes }),
+    ...(tools.length > 0 && { tools }),
+    ...(restores.length > 0 && { restores }),
   };
 });

@@ -185,7 +185,12 @@ export function findReplacedClaims(
 ): AppInputs['replacedClaims'] {
   return record.claims.flatMap(({ uid, former }) =>
     former && former.setUid !== record.setUid && !deleted.includes(former.uid)
-      ? { uid, formerCreatedAt: former.createdAt, formerName: former.name }
+      ? {
+          uid,
+          formerUid: former.uid,
+          formerCreatedAt: former.createdAt,
+          formerName: former.name,
+        }
       : [],
   );
 }

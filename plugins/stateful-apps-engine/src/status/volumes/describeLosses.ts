@@ -1,12 +1,14 @@
 import {
   describeClaims,
   Evidence,
+  listFirst,
   RepairRequest,
   setNameOf,
   VolumeSnapshotFacts,
 } from '../../common';
 import { evidence } from '../checks/check';
 import { AssessContext } from '../context';
+import { restoresOfLosses } from '../protection/tools/veleroRestores';
 import { appearsToReplicate } from './copies';
 import { Loss, mayBeCopied } from './findLosses';
 import { restoreRequest } from './lostData';
@@ -68,6 +70,8 @@ function withoutOwnSnapshot(
   const found = findForeignSnapshot(context, losses);
   const retained = context.inputs.snapshots?.retained?.find(isLost);
   const never = whyNeverRestored(context.set);
+  if (restoresOfLosses(context, losses).length > 0)
+    return "Restore the Velero backup, with the steps below the app's protection.";
   if (never && losses.some(it => it.snapshot)) return `${never}.`;
   if (retained)
     return `The retained set ${retained.set} may have the data. Import it on the Volumes sub-tab, and restore it.`;
@@ -132,6 +136,10 @@ export function describeLosses(
       ),
       snapshot &&
         `VolumeSnapshot ${snapshot.name} has the data from ${snapshot.takenAt}.`,
+      ...restoresOfLosses(context, losses).map(
+        it =>
+          `Velero backup ${it.backup} has the data of ${listFirst(it.claims)} from ${it.takenAt}.`,
+      ),
     ]
       .filter(Boolean)
       .join(' '),

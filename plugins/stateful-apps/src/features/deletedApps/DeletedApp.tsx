@@ -20,6 +20,7 @@ import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { ToolRestores } from '../protection/ToolRestores';
 import { DeletedSets } from './DeletedSets';
 
 const PastTimeline = lazy(() =>
@@ -57,8 +58,9 @@ export function DeletedAppAlert(props: {
 }) {
   const { ref, deletedAt, claims, volumes, pods, backups, unknown } = props.app;
   const t = useText();
-  const { snapshotContents: contents = [] } = props.app;
-  const hasRemains = claims.length + contents.length + backups.length > 0;
+  const { snapshotContents: contents = [], restores = [] } = props.app;
+  const saved = backups.length + restores.length;
+  const hasRemains = claims.length + contents.length + saved > 0;
   const isSure = !unknown.some(it =>
     ['claims', 'snapshotContents', 'backups'].includes(it),
   );
@@ -75,8 +77,7 @@ export function DeletedAppAlert(props: {
         contents.length > 0 &&
           t('deletedApp.contents', { count: contents.length }),
         pods.length > 0 && t('deletedApp.pods', { count: pods.length }),
-        backups.length > 0 &&
-          t('deletedApp.backups', { count: backups.length }),
+        saved > 0 && t('deletedApp.backups', { count: saved }),
         !hasRemains && isSure && t('deletedApp.nothing'),
         describeUnknown(unknown),
       ]
@@ -111,6 +112,7 @@ export function DeletedApp({ app }: { app: DeletedAppView }) {
           </Typography>
         </Section>
       )}
+      <ToolRestores cluster={app.ref.cluster} restores={app.restores} />
       <DeletedSets filter={app.ref} />
       {app.backups.length > 0 && (
         <Section heading="h2" title={t('deletedApp.backupsTitle')}>

@@ -16,6 +16,7 @@ import { SetSchedule } from '../backups/SetSchedule';
 import { GuideLinks } from '../manual/GuideLinks';
 import { ProtectionFacts, ShortProtectionFacts } from './ProtectionFacts';
 import { SurvivalTable } from './SurvivalTable';
+import { ToolRestores } from './ToolRestores';
 
 /** The states that the filter Not protected selects. */
 export const NOT_PROTECTED: readonly ProtectionState[] = [
@@ -45,6 +46,7 @@ const useStyles = makeStyles(
       fontSize: '0.875rem',
       overflowWrap: 'anywhere',
     },
+    tool: { flexBasis: '100%' },
     cell: { fontSize: '0.8125rem', overflowWrap: 'anywhere' },
     state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
     icon: { fontSize: '1rem', flex: 'none' },
@@ -52,6 +54,31 @@ const useStyles = makeStyles(
   }),
   { name: 'StatefulAppsProtection' },
 );
+
+/** What only the app's tab shows. A failing tool is listed even if another copy protects the app. */
+function Details(props: { cluster: string; protection: Protection }) {
+  const { cluster, protection } = props;
+  const { state, reason, tools = [], restores, volumes } = protection;
+  const classes = useStyles();
+  const tones = useToneStyles();
+  const failures = new Set(
+    tools.flatMap(it => (it.state === 'failing' && it.reason) || []),
+  );
+  return (
+    <>
+      {[...failures]
+        .filter(it => !reason.includes(it))
+        .map(it => (
+          <div key={it} className={classNames(classes.tool, tones.bad)}>
+            {visibleSentence(it)}
+          </div>
+        ))}
+      <ToolRestores cluster={cluster} restores={restores} />
+      {state !== 'no-data' && <ProtectionFacts protection={protection} />}
+      {volumes && <SurvivalTable volumes={volumes} />}
+    </>
+  );
+}
 
 /** Whether an app is protected, why, and the button that sets a schedule. */
 export function ProtectionLine(props: {
@@ -66,7 +93,7 @@ export function ProtectionLine(props: {
   const tones = useToneStyles();
   const t = useText();
   if (!protection) return null;
-  const { state, newestAt, schedule, survives, volumes } = protection;
+  const { state, newestAt, schedule, survives } = protection;
   const firstLoss = LOSS_KINDS.find(it => survives?.[it] === 'no');
   const reason = visibleSentence(protection.reason);
   const current = { word: t(`fleet.protection.${state}`), tone: TONES[state] };
@@ -114,10 +141,7 @@ export function ProtectionLine(props: {
           isChange={Boolean(schedule) || mayBeScheduled}
         />
       )}
-      {!isCell && state !== 'no-data' && (
-        <ProtectionFacts protection={protection} />
-      )}
-      {!isCell && volumes && <SurvivalTable volumes={volumes} />}
+      {!isCell && <Details cluster={app.cluster} protection={protection} />}
     </div>
   );
 }

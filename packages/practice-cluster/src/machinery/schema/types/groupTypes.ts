@@ -4,6 +4,14 @@
 export const GROUP_TYPES = `
 AggregationRule
   clusterRoleSelectors [LabelSelector!]
+Backup
+  apiVersion string, kind string, metadata ObjectMeta~, spec any, status any
+BackupStorageLocation
+  apiVersion string, kind string, metadata ObjectMeta~, spec any, status any
+PodVolumeBackup
+  apiVersion string, kind string, metadata ObjectMeta~, spec any, status any
+Schedule
+  apiVersion string, kind string, metadata ObjectMeta~, spec any, status any
 ClusterRole
   aggregationRule AggregationRule, apiVersion string, kind string,
   metadata ObjectMeta~, rules [PolicyRule]~
