@@ -2227,6 +2227,12 @@ components:
           description: When the newest backup or ready snapshot was taken, even a manual
             one.
           $ref: "#/components/schemas/Instant"
+        schedule:
+          description: Absent if no schedule applies, and until its status has been read.
+          $ref: "#/components/schemas/ProtectionSchedule"
+        lastRestore:
+          description: Absent if no restore was ever tried.
+          $ref: "#/components/schemas/RestoreTrial"
         survives:
           description: For each loss, the worst answer of any PVC. Absent if no PVC has a
             current copy.
@@ -2252,12 +2258,73 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProtectedVolume"
+        tools:
+          description: Velero's Schedules and the CronJob that apply. Only in an app's view.
+          type: array
+          items:
+            $ref: "#/components/schemas/BackupToolStatus"
+        restores:
+          description: The Velero Backups with the data of an open loss. Only in an app's
+            view.
+          type: array
+          items:
+            $ref: "#/components/schemas/ToolRestore"
         isPending:
           description: Set if the state is `unknown` until a scheduled run has finished.
+          type: boolean
+        isUnschedulable:
+          description: Set if the app has no schedule, and a schedule would not protect it.
           type: boolean
       required:
         - state
         - reason
+      additionalProperties: false
+    ProtectionSchedule:
+      description: When an app's backups or scheduled snapshots are taken.
+      type: object
+      properties:
+        text:
+          description: The schedule as it is written. If it is invalid, the other fields
+            describe the default that runs.
+          type: string
+        intervalSeconds:
+          description: The longest time between two runs that start on time. Snapshots are
+            at least an hour apart.
+          $ref: "#/components/schemas/Count"
+        nextAt:
+          description: The earliest start of the next run, which is due if this is in the
+            past. Absent with `isRunning`, and while no run can start.
+          $ref: "#/components/schemas/Instant"
+        isRunning:
+          description: Set while a set of snapshots is being taken.
+          type: boolean
+      required:
+        - text
+        - intervalSeconds
+      additionalProperties: false
+    RestoreTrial:
+      description: The last time that a backup or a snapshot was read back.
+      type: object
+      properties:
+        kind:
+          description: >-
+            - `restore`: a restore of volumes or of a Consul backup finished.
+            Putting back replaced volumes does not count.
+
+            - `rehearsal`: a Consul backup was restored in a scratch pod.
+
+            - `copy`: a pod started with a copy of a snapshot. The app did not
+            open its files.
+          type: string
+          enum:
+            - restore
+            - rehearsal
+            - copy
+        triedAt:
+          $ref: "#/components/schemas/Instant"
+      required:
+        - kind
+        - triedAt
       additionalProperties: false
     SurvivalAnswer:
       description: Whether a current copy survives a loss.
@@ -2310,6 +2377,64 @@ components:
           $ref: "#/components/schemas/Instant"
       required:
         - answer
+      additionalProperties: false
+    BackupToolStatus:
+      description: How another backup tool works for an app.
+      type: object
+      properties:
+        name:
+          description: Such as `Velero schedule nightly` or `CronJob dump`.
+          type: string
+        state:
+          description: "`idle` is paused, or was not asked to copy all data."
+          type: string
+          enum:
+            - failing
+            - unknown
+            - idle
+            - working
+        reason:
+          description: The cause and the fix, in English sentences. Absent for `working`.
+          type: string
+      required:
+        - name
+        - state
+      additionalProperties: false
+    ToolRestore:
+      description: A Velero Backup with a proven copy of lost PVCs, and how to restore
+        it. This plugin never runs the steps.
+      type: object
+      properties:
+        backup:
+          type: string
+        takenAt:
+          $ref: "#/components/schemas/Instant"
+        claims:
+          type: array
+          items:
+            type: string
+        warning:
+          description: Show it before the steps.
+          type: string
+        steps:
+          type: array
+          items:
+            type: object
+            properties:
+              sentence:
+                type: string
+              command:
+                type: string
+            required:
+              - sentence
+              - command
+            additionalProperties: false
+      required:
+        - backup
+        - takenAt
+        - claims
+        - warning
+        - steps
       additionalProperties: false
     BackupStatus:
       description: The state of an app's backups, for the status line, the card and
@@ -2475,6 +2600,12 @@ components:
           type: array
           items:
             type: string
+        snapshotContents:
+          description: The newest 100 VolumeSnapshotContents that are retained without
+            their VolumeSnapshot. Omitted if empty.
+          type: array
+          items:
+            type: string
         backups:
           description: The backups of every app of its name, newest first.
           type: array
@@ -2489,6 +2620,11 @@ components:
               - id
               - createdAt
             additionalProperties: false
+        restores:
+          description: The newest Velero Backups with its deleted PVCs. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/ToolRestore"
         unknown:
           description: The lists that may be incomplete, because their source could not be
             read.
@@ -2501,6 +2637,7 @@ components:
               - secrets
               - pods
               - snapshots
+              - snapshotContents
               - backups
         ref:
           $ref: "#/components/schemas/AppRef"
@@ -3332,7 +3469,9 @@ components:
             - repair
           additionalProperties: false
         - description: Restores a whole backup, or only `keys`, or only the keys under
-            `prefix`. A selected key that the backup lacks is deleted.
+            `prefix`. A selected key that the backup lacks is deleted. In a run,
+            a caller who may not compare backups gets `…` for each key and for
+            the prefix.
           type: object
           properties:
             repair:
@@ -3958,6 +4097,21 @@ components:
           description: For a volume that a restore has replaced, the set whose restore
             brings it back.
           type: string
+        replacedBy:
+          description: "With `replacedIn`: `undo` if it has the restored data, which an
+            undo replaced. Default: `restore`."
+          type: string
+          enum:
+            - restore
+            - undo
+        isOfAllReplicas:
+          description: "With `replacedIn`: set if that restore replaced the data of all
+            replicas."
+          type: boolean
+        isAfterLoss:
+          description: "With `replacedIn`: set if it lacks the data from before a loss, so
+            that its restore reopens that loss."
+          type: boolean
       required:
         - phase
       additionalProperties: false
@@ -4242,6 +4396,10 @@ components:
         copy:
           description: The pod that `copy-snapshot` created, until its PVCs are gone.
           $ref: "#/components/schemas/SnapshotCopyView"
+        retained:
+          description: The newest retained sets of an earlier app of this name that are
+            not imported yet.
+          $ref: "#/components/schemas/RetainedSetsView"
       required:
         - items
       additionalProperties: false
@@ -4279,9 +4437,15 @@ components:
           description: Set if it is from an earlier app of the same name, and not known to
             have the same owner.
           type: boolean
+        isImported:
+          description: Set if it was imported from a VolumeSnapshotContent.
+          type: boolean
         isAfterLoss:
           description: Set if it was taken after a loss that is still open, so that its
             restore does not end that loss.
+          type: boolean
+        isSuperseded:
+          description: Set if it has data that a later restore has replaced.
           type: boolean
       required:
         - name
@@ -4325,6 +4489,54 @@ components:
         - ordinal
         - state
         - expiresAt
+        - command
+      additionalProperties: false
+    RetainedSetsView:
+      type: object
+      properties:
+        items:
+          description: Newest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RetainedSetView"
+        omitted:
+          description: How many older sets are not listed.
+          $ref: "#/components/schemas/Count"
+      required:
+        - items
+      additionalProperties: false
+    RetainedSetView:
+      description: A set whose VolumeSnapshots are gone, and whose
+        VolumeSnapshotContents were retained.
+      type: object
+      properties:
+        name:
+          description: The name of the set after its import. It is numbered if the
+            original name is taken.
+          type: string
+        takenAt:
+          type: string
+        contents:
+          description: Each VolumeSnapshotContent, with the PVC that it was taken from.
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              claim:
+                type: string
+            required:
+              - name
+              - claim
+            additionalProperties: false
+        command:
+          description: Imports the set. It requires permission to create
+            VolumeSnapshotContents, and is safe to repeat.
+          type: string
+      required:
+        - name
+        - contents
         - command
       additionalProperties: false
     AppStreamMessage:
@@ -4418,6 +4630,14 @@ components:
           items:
             $ref: "#/components/schemas/TimelineEntry"
           maxItems: 200
+        scheduledRuns:
+          description: The newest runs of the app's schedule, newest first. For snapshots,
+            `backupId` names the set, and a run is `running` until its set is
+            ready. Only on the first page, and absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/BackupRun"
+          maxItems: 50
         nextCursor:
           description: Pass this as `cursor=` to get older entries. Absent on the last page.
           type: string
@@ -4501,6 +4721,58 @@ components:
         - claim
         - cluster
         - action
+    BackupRun:
+      description: One attempt to take a backup.
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        trigger:
+          $ref: "#/components/schemas/BackupTrigger"
+        state:
+          type: string
+          enum:
+            - running
+            - succeeded
+            - failed
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        finishedAt:
+          $ref: "#/components/schemas/Instant"
+        backupId:
+          description: Set once it has succeeded.
+          type: string
+        bytes:
+          $ref: "#/components/schemas/Count"
+        error:
+          description: The problem, its cause and the fix.
+          type: string
+      required:
+        - id
+        - trigger
+        - state
+        - startedAt
+      additionalProperties: false
+    BackupTrigger:
+      description: >-
+        Why a backup was taken.
+
+
+        - `quorum-lost`: from a surviving server, without a leader. It can lack
+        the last writes.
+
+        - `safety`: just before a restore or an upgrade, as the way back.
+
+        - `upload`: a file from `consul snapshot save` that a user uploaded.
+      type: string
+      enum:
+        - manual
+        - schedule
+        - after-repair
+        - quorum-lost
+        - safety
+        - upload
     TrendsView:
       description: Response of `GET /apps/{cluster}/{namespace}/{name}/trends`.
       type: object
@@ -5282,6 +5554,7 @@ components:
         - HostPathDataLeft
         - MajorityRemoved
         - EmptyReplica
+        - EmptyStart
         - UnpacedRollout
         - PendingRevision
         - FieldManaged
@@ -5752,6 +6025,10 @@ components:
           $ref: "#/components/schemas/Instant"
         text:
           description: For display only; the wording may change.
+          type: string
+        countsOnly:
+          description: "`text` without its names of keys, tokens and services, for a place
+            that other users can read. Omitted if it has none."
           type: string
         output:
           description: What a container printed. Only callers who may read the app's logs
@@ -6357,25 +6634,6 @@ components:
         - snapshot
         - trigger
         - verifiedAt
-    BackupTrigger:
-      description: >-
-        Why a backup was taken.
-
-
-        - `quorum-lost`: from a surviving server, without a leader. It can lack
-        the last writes.
-
-        - `safety`: just before a restore or an upgrade, as the way back.
-
-        - `upload`: a file from `consul snapshot save` that a user uploaded.
-      type: string
-      enum:
-        - manual
-        - schedule
-        - after-repair
-        - quorum-lost
-        - safety
-        - upload
     SnapshotCounts:
       description: Number of records in a snapshot by type, such as `keys`, `tokens`,
         `policies` and `configEntries`.
@@ -6419,39 +6677,6 @@ components:
       required:
         - id
         - backupId
-        - state
-        - startedAt
-      additionalProperties: false
-    BackupRun:
-      description: One attempt to take a backup.
-      type: object
-      properties:
-        id:
-          type: string
-          format: uuid
-        trigger:
-          $ref: "#/components/schemas/BackupTrigger"
-        state:
-          type: string
-          enum:
-            - running
-            - succeeded
-            - failed
-        startedAt:
-          $ref: "#/components/schemas/Instant"
-        finishedAt:
-          $ref: "#/components/schemas/Instant"
-        backupId:
-          description: Set once it has succeeded.
-          type: string
-        bytes:
-          $ref: "#/components/schemas/Count"
-        error:
-          description: The problem, its cause and the fix.
-          type: string
-      required:
-        - id
-        - trigger
         - state
         - startedAt
       additionalProperties: false
@@ -7706,6 +7931,12 @@ components:
           type: array
           items:
             type: string
+        snapshotContents:
+          description: The newest 100 VolumeSnapshotContents that are retained without
+            their VolumeSnapshot. Omitted if empty.
+          type: array
+          items:
+            type: string
         backups:
           description: The backups of every app of its name, newest first.
           type: array
@@ -7720,6 +7951,11 @@ components:
               - id
               - createdAt
             additionalProperties: false
+        restores:
+          description: The newest Velero Backups with its deleted PVCs. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/ToolRestore"
         unknown:
           description: The lists that may be incomplete, because their source could not be
             read.
@@ -7732,6 +7968,7 @@ components:
               - secrets
               - pods
               - snapshots
+              - snapshotContents
               - backups
       required:
         - claims
@@ -7799,11 +8036,15 @@ components:
                     - name
                     - claim
                   additionalProperties: false
+              retained:
+                description: The sets that only retained VolumeSnapshotContents still hold.
+                $ref: "#/components/schemas/RetainedSetsView"
               warning:
                 description: What deleting the PVCs destroys. Show it before the command.
                 type: string
               command:
-                description: Deletes the PVCs or, if there are none, the listed snapshots.
+                description: Deletes the PVCs or, if there are none, the listed snapshots or
+                  else the listed contents.
                 type: string
             required:
               - ref

@@ -458,6 +458,8 @@ export interface components {
             state: components["schemas"]["ProtectionState"];
             reason: string;
             newestAt?: components["schemas"]["Instant"];
+            schedule?: components["schemas"]["ProtectionSchedule"];
+            lastRestore?: components["schemas"]["RestoreTrial"];
             survives?: {
                 pvc: components["schemas"]["SurvivalAnswer"];
                 node: components["schemas"]["SurvivalAnswer"];
@@ -465,7 +467,20 @@ export interface components {
                 cluster: components["schemas"]["SurvivalAnswer"];
             };
             volumes?: components["schemas"]["ProtectedVolume"][];
+            tools?: components["schemas"]["BackupToolStatus"][];
+            restores?: components["schemas"]["ToolRestore"][];
             isPending?: boolean;
+            isUnschedulable?: boolean;
+        };
+        ProtectionSchedule: {
+            text: string;
+            intervalSeconds: components["schemas"]["Count"];
+            nextAt?: components["schemas"]["Instant"];
+            isRunning?: boolean;
+        };
+        RestoreTrial: {
+            kind: "restore" | "rehearsal" | "copy";
+            triedAt: components["schemas"]["Instant"];
         };
         SurvivalAnswer: "yes" | "no" | "unknown";
         ProtectedVolume: {
@@ -480,6 +495,21 @@ export interface components {
             basis?: "stated" | "assumed";
             source?: string;
             takenAt?: components["schemas"]["Instant"];
+        };
+        BackupToolStatus: {
+            name: string;
+            state: "failing" | "unknown" | "idle" | "working";
+            reason?: string;
+        };
+        ToolRestore: {
+            backup: string;
+            takenAt: components["schemas"]["Instant"];
+            claims: string[];
+            warning: string;
+            steps: {
+                sentence: string;
+                command: string;
+            }[];
         };
         BackupStatus: {
             state: "ok" | "failed" | "overdue" | "none";
@@ -516,11 +546,13 @@ export interface components {
             secrets: string[];
             pods: string[];
             snapshots: string[];
+            snapshotContents?: string[];
             backups: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
             }[];
-            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
+            restores?: components["schemas"]["ToolRestore"][];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "backups")[];
             ref: components["schemas"]["AppRef"];
             deletedAt: components["schemas"]["Instant"];
         };
@@ -891,6 +923,9 @@ export interface components {
             deletionAt?: components["schemas"]["Instant"];
             createdAt?: components["schemas"]["Instant"];
             replacedIn?: string;
+            replacedBy?: "restore" | "undo";
+            isOfAllReplicas?: boolean;
+            isAfterLoss?: boolean;
         };
         MemberView: {
             name?: string;
@@ -963,6 +998,7 @@ export interface components {
             newestAt?: string;
             notRestored?: string;
             copy?: components["schemas"]["SnapshotCopyView"];
+            retained?: components["schemas"]["RetainedSetsView"];
         };
         SnapshotView: {
             name: string;
@@ -976,7 +1012,9 @@ export interface components {
             scheduledSet?: string;
             deletionPolicy?: string;
             isForeign?: boolean;
+            isImported?: boolean;
             isAfterLoss?: boolean;
+            isSuperseded?: boolean;
         };
         SnapshotCopyView: {
             pod: string;
@@ -985,6 +1023,19 @@ export interface components {
             state: "provisioning" | "provisioned" | "deleting";
             problem?: string;
             expiresAt: components["schemas"]["Instant"];
+            command: string;
+        };
+        RetainedSetsView: {
+            items: components["schemas"]["RetainedSetView"][];
+            omitted?: components["schemas"]["Count"];
+        };
+        RetainedSetView: {
+            name: string;
+            takenAt?: string;
+            contents: {
+                name: string;
+                claim: string;
+            }[];
             command: string;
         };
         AppStreamMessage: {
@@ -1011,6 +1062,7 @@ export interface components {
         TimelineView: {
             asOf: components["schemas"]["Instant"];
             items: components["schemas"]["TimelineEntry"][];
+            scheduledRuns?: components["schemas"]["BackupRun"][];
             nextCursor?: string;
         };
         TimelineEntry: {
@@ -1025,6 +1077,17 @@ export interface components {
             evidence: components["schemas"]["Evidence"][];
         };
         TimelineLane: "verdict" | "identity" | "member" | "claim" | "cluster" | "action";
+        BackupRun: {
+            id: string;
+            trigger: components["schemas"]["BackupTrigger"];
+            state: "running" | "succeeded" | "failed";
+            startedAt: components["schemas"]["Instant"];
+            finishedAt?: components["schemas"]["Instant"];
+            backupId?: string;
+            bytes?: components["schemas"]["Count"];
+            error?: string;
+        };
+        BackupTrigger: "manual" | "schedule" | "after-repair" | "quorum-lost" | "safety" | "upload";
         TrendsView: {
             range: components["schemas"]["TrendRange"];
             from: string;
@@ -1204,7 +1267,7 @@ export interface components {
             isRequired?: boolean;
             rejections?: string[];
         };
-        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
+        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "EmptyStart" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
         RepairWait: {
             until: string;
             sentence: string;
@@ -1310,6 +1373,7 @@ export interface components {
         RepairNote: {
             at: components["schemas"]["Instant"];
             text: string;
+            countsOnly?: string;
             output?: string;
             code?: string;
             isLoss?: boolean;
@@ -1449,7 +1513,6 @@ export interface components {
             rehearsal?: components["schemas"]["Rehearsal"];
             isForeign?: boolean;
         };
-        BackupTrigger: "manual" | "schedule" | "after-repair" | "quorum-lost" | "safety" | "upload";
         SnapshotCounts: {
             [key: string]: components["schemas"]["Count"];
         };
@@ -1463,16 +1526,6 @@ export interface components {
             restoreMs?: number;
             counts?: components["schemas"]["SnapshotCounts"];
             note?: string;
-            error?: string;
-        };
-        BackupRun: {
-            id: string;
-            trigger: components["schemas"]["BackupTrigger"];
-            state: "running" | "succeeded" | "failed";
-            startedAt: components["schemas"]["Instant"];
-            finishedAt?: components["schemas"]["Instant"];
-            backupId?: string;
-            bytes?: components["schemas"]["Count"];
             error?: string;
         };
         BackupDiff: {
@@ -1772,11 +1825,13 @@ export interface components {
             secrets: string[];
             pods: string[];
             snapshots: string[];
+            snapshotContents?: string[];
             backups: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
             }[];
-            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "backups")[];
+            restores?: components["schemas"]["ToolRestore"][];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "backups")[];
         };
         WriteFailure: {
             object: components["schemas"]["ObjectRef"];
@@ -1795,6 +1850,7 @@ export interface components {
                     takenAt?: string;
                     bytes?: number;
                 }[];
+                retained?: components["schemas"]["RetainedSetsView"];
                 warning: string;
                 command: string;
             }[];
