@@ -1,4 +1,5 @@
 import { buildApp } from '@stateful-apps/backstage-plugin-common';
+import { NOT_PRUNED } from '@stateful-apps/backstage-plugin-common/internal';
 import assert from 'node:assert/strict';
 import { protectClaims } from '../../../plugins/stateful-apps-common/src/create/addedMetadata';
 import { eventually } from '../settle';
@@ -13,12 +14,6 @@ export async function setPruned(synced: ArgoApp): Promise<void> {
       'pvc',
       '-o=jsonpath={.items[*].metadata.uid}{.items[*].metadata.deletionTimestamp}',
     );
-  const deploy = async (isProtected: boolean) => {
-    const manifests = buildApp(app.consul({ servers: 1 }));
-    if (isProtected) protectClaims(manifests);
-    await synced.renderManifests(manifests);
-    return claims();
-  };
   const prune = async () => {
     synced.source = synced.source.filter(it => it.kind !== 'StatefulSet');
     await synced.sync();
@@ -34,24 +29,12 @@ export async function setPruned(synced: ArgoApp): Promise<void> {
     await synced.sync();
   };
   await app.step(
-    'without the protection, pruning by label deletes the PVCs',
-    async () => {
-      const before = await deploy(false);
-      const isByLabel = await synced.tracksByLabel();
-      await prune();
-      await eventually(
-        120_000,
-        async () => assert.equal(await claims(), isByLabel ? '' : before),
-        2_000,
-      );
-      await app.kubectl('delete', 'pvc', '--all');
-      return `Argo CD tracks by ${isByLabel ? 'label' : 'annotation'}.`;
-    },
-  );
-  await app.step(
     'with protectClaims, the PVCs and their data remain',
     async () => {
-      const before = await deploy(true);
+      const manifests = buildApp(app.consul({ servers: 1 }));
+      protectClaims(manifests);
+      await synced.renderManifests(manifests);
+      const before = await claims();
       assert.notEqual(before, '');
       await app.sh(0, 'consul kv put before kept');
       const { source } = synced;
@@ -61,6 +44,22 @@ export async function setPruned(synced: ArgoApp): Promise<void> {
       synced.checkData = async () =>
         assert.equal(await app.sh(0, 'consul kv get before'), 'kept');
       await synced.rollOut();
+    },
+  );
+  await app.step(
+    'without its annotations, pruning by label deletes the PVCs',
+    async () => {
+      const before = await claims();
+      const removals = Object.keys(NOT_PRUNED).map(it => `${it}-`);
+      await app.kubectl('annotate', 'pvc', '--all', ...removals);
+      const isByLabel = await synced.tracksByLabel();
+      await prune();
+      await eventually(
+        120_000,
+        async () => assert.equal(await claims(), isByLabel ? '' : before),
+        2_000,
+      );
+      return `Argo CD tracks by ${isByLabel ? 'label' : 'annotation'}.`;
     },
   );
 }

@@ -82,7 +82,10 @@ async function restoreEtcd({ app, manifest }: Member): Promise<void> {
     snapshot: set!,
   });
   assert.match(guards[0].sentence, /snapshots.md#restore-etcd/);
-  await setRules(app.run.kubectl, app.ref.namespace, FOR_MANUAL_POD);
+  await setRules(app.run.kubectl, app.ref.namespace, {
+    ...FOR_MANUAL_POD,
+    'pvc-label': 'off',
+  });
   await followRecipe(app, 'Restore etcd', {
     'initial-cluster': [0, 1, 2]
       .map(it => `etcd-${it}=${peerUrl(`etcd-${it}`, 'etcd')}`)
