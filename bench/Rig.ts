@@ -159,6 +159,10 @@ export class Rig {
     return this.apiServer.call('setSchedules', schedule);
   }
 
+  takeVeleroBackup(): Promise<void> {
+    return this.apiServer.call('takeVeleroBackup');
+  }
+
   snapshotCounts(): Promise<SnapshotCounts> {
     return this.apiServer.call('snapshotCounts');
   }

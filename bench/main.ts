@@ -22,6 +22,7 @@ import { measurePatroni } from './measures/patroni';
 import { measureQueries } from './measures/queries';
 import { measureSlowApiServer } from './measures/slowApiServer';
 import { measureSnapshots } from './measures/snapshots';
+import { measureVelero } from './measures/velero';
 import { measureViewers } from './measures/viewers';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
@@ -127,6 +128,7 @@ async function main(): Promise<number> {
   await run.measure('nodes', () => measureNodes(options));
   await run.measure('queries', () => measureQueries(options));
   await run.measure('snapshots', () => measureSnapshots(options));
+  await run.measure('velero', () => measureVelero(options));
   await run.measure('namespace', () => measureOneNamespace(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),

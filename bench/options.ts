@@ -14,6 +14,7 @@ const MEASURES = [
   'nodes',
   'queries',
   'snapshots',
+  'velero',
   'namespace',
   'scale',
   'bundle',

@@ -95,7 +95,8 @@ export class ApiServer {
     response.setHeaders(new Map(Object.entries(FLOW_CONTROL_HEADERS)));
     const [, group, namespace, resource, name] =
       url.pathname.match(RESOURCE_PATH) ?? [];
-    if (!resource) {
+    const isServed = group !== 'velero.io' || this.cluster.tables.has(resource);
+    if (!resource || !isServed) {
       sendFailure(response, 404, 'NotFound', 'unknown path');
       return;
     }

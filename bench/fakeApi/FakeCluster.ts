@@ -10,6 +10,12 @@ import {
   withSnapshots,
 } from './snapshots';
 import { Copy, Template } from './Template';
+import {
+  VELERO_KINDS,
+  veleroBackup,
+  veleroRecord,
+  veleroSetup,
+} from './velero';
 
 export interface ClusterSize {
   /** StatefulSets, each in its own namespace. */
@@ -24,6 +30,8 @@ export interface ClusterSize {
   nodes?: number;
   /** If set, the apps other than Consul can take VolumeSnapshots, and each has this many. */
   snapshotsPerApp?: number;
+  /** If set, the cluster has Velero, with this many nightly Backups of all apps. */
+  veleroBackups?: number;
 }
 
 export interface SnapshotCounts {
@@ -61,6 +69,7 @@ export class FakeCluster {
     nodes,
     isOneNamespace,
     snapshotsPerApp,
+    veleroBackups,
   }: ClusterSize) {
     this.apps = apps;
     this.consulApps = consulApps;
@@ -105,6 +114,21 @@ export class FakeCluster {
       })),
       ({ id }) => id - apps < length * SHARE_WITH_EVENTS,
     );
+    if (veleroBackups) this.addVelero(veleroBackups);
+  }
+
+  /** Copies every PVC, and then completes the Backup. */
+  takeVeleroBackup(nights = 0): void {
+    const backup = veleroBackup(nights);
+    this.create('backups', backup);
+    const claims = this.tables.get('persistentvolumeclaims')!;
+    for (const claim of claims.page(0, Infinity, () => true).items)
+      this.create('podvolumebackups', veleroRecord(backup, JSON.parse(claim)));
+    this.tables
+      .get('backups')!
+      .update(`velero/${backup.metadata.name}`, ++this.version, it => {
+        it.status.phase = 'Completed';
+      });
   }
 
   get resourceVersion(): number {
@@ -212,6 +236,22 @@ export class FakeCluster {
     for (const ordinal of this.recorded.perApp.pods.keys()) {
       this.setReady(app, ordinal, false);
     }
+  }
+
+  private addVelero(backups: number): void {
+    for (const [resource, kind] of Object.entries(VELERO_KINDS))
+      this.tables.set(resource, new ObjectTable(kind, 'velero.io/v1'));
+    for (const [resource, object] of Object.entries(veleroSetup()))
+      this.create(resource, object);
+    for (let night = backups - 1; night >= 0; night--)
+      this.takeVeleroBackup(night);
+  }
+
+  private create(resource: string, object: RecordedObject): void {
+    const { namespace, name } = object.metadata;
+    this.tables
+      .get(resource)!
+      .create(`${namespace}/${name}`, object, ++this.version);
   }
 
   private add(

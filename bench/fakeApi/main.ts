@@ -18,6 +18,7 @@ handleCalls({
   reportPosition: (args: [number, number, number]) =>
     cluster.reportPosition(...args),
   setSchedules: (schedule: string) => cluster.setSchedules(schedule),
+  takeVeleroBackup: () => cluster.takeVeleroBackup(),
   snapshotCounts: () => cluster.snapshotCounts,
   setDelay: (ms: number) => {
     server.delayMs = ms;

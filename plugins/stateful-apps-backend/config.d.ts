@@ -88,9 +88,7 @@ export interface Config {
         /** Names, or patterns such as `team-*`. A pattern never matches a `kube-` namespace. */
         namespaces: string[] | string;
 
-        /**
-         * Creates listed namespaces that do not exist yet. Default: `false`.
-         */
+        /** Creates listed namespaces that do not exist yet. Default: `false`. */
         createNamespaces?: boolean;
 
         /**
@@ -103,9 +101,7 @@ export interface Config {
 
     /** Running repairs. The tokens are part of the gateway module's config. */
     repair?: {
-      /**
-       * Enables repairs. Requires `permission.enabled: true`. Default: `false`.
-       */
+      /** Enables repairs. Requires `permission.enabled: true`. Default: `false`. */
       enabled?: boolean;
 
       /**
@@ -152,10 +148,7 @@ export interface Config {
       }>;
     };
 
-    /**
-     * Backups of Consul apps. The tokens are part of the gateway module's
-     * config. See docs/backup-restore.md.
-     */
+    /** Backups of Consul apps. The tokens are part of the gateway module's config. See docs/backup-restore.md. */
     backups?: {
       /** Enables backups. Requires `permission.enabled: true`. Default: `false`. */
       enabled?: boolean;

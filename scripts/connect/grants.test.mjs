@@ -28,7 +28,7 @@ test('all options together grant docs/rbac, except commands in every pod', () =>
       linesOf(metadata.name.split('-')[2], rules),
     );
   const roles = select({
-    features: ['create', 'repair', 'backups', 'volumes'],
+    features: ['create', 'repair', 'backups', 'volumes', 'velero'],
     portForward: true,
     prometheus: {
       service: { namespace: 'monitoring', name: 'prom', port: 80 },
@@ -44,6 +44,7 @@ test('all options together grant docs/rbac, except commands in every pod', () =>
       .map(it => [it.name, ...it.namespaces]),
     [
       ['read-cluster', undefined],
+      ['read-velero', 'velero'],
       ['read-leases', 'kube-node-lease'],
       ['probe-prometheus', 'monitoring'],
       ['repair-volumes', undefined],

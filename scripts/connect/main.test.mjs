@@ -52,6 +52,34 @@ test('enables scheduled snapshots only as their own feature', t => {
   });
 });
 
+test('offers Velero, and grants reading it only in its namespace', t => {
+  const { cluster, config, connect } = setUp(t);
+  cluster.edit(objects => [
+    ...objects,
+    {
+      kind: 'BackupStorageLocation',
+      metadata: { name: 'default', namespace: 'monitoring' },
+    },
+  ]);
+  const bound = () =>
+    cluster
+      .objects()
+      .filter(it => it.roleRef?.name.includes('velero'))
+      .map(it => it.metadata.namespace);
+  const [, offer] =
+    /run connect again with (--add .*?)\. /.exec(
+      connect('--read-all --apply -y').stdout,
+    ) ?? [];
+  assert.deepEqual(bound(), []);
+
+  const { status, stdout, stderr } = connect(`${offer} --apply -y`);
+  assert.equal(status, 0, stdout + stderr);
+  assert.deepEqual(bound(), ['monitoring']);
+  assert.deepEqual(config().statefulApps.velero, {
+    namespaces: ['monitoring'],
+  });
+});
+
 test('applies once, keeps secrets out of sight, and removes only its own bindings', async t => {
   const { repo, cluster, config, connect } = setUp(t, { '.dockerignore': '' });
   const first = connect(`${ALL} --prometheus monitoring/prometheus --apply -y`);

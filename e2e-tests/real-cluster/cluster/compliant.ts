@@ -51,6 +51,8 @@ export async function compliant(
       completePod(object.spec.template);
       object.spec.volumeClaimTemplates?.forEach(addLabel);
     }
+    if (object.kind === 'CronJob')
+      completePod(object.spec.jobTemplate.spec.template);
     if (object.kind === 'Pod') {
       completePod(object);
       const [{ apiVersion, kind, metadata }] = await kubectl.get([

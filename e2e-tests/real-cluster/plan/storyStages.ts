@@ -26,6 +26,7 @@ import { quorumsCompared } from '../quorums/quorumsCompared';
 import { recoveredByTemplate } from '../repair/byTemplate';
 import { tokensRejected } from '../repair/tokensRejected';
 import { screenshotsTaken } from '../stages/screenshots';
+import { veleroRead } from '../velero/veleroRead';
 import { PlannedStage } from './PlannedStage';
 
 /** A stage whose stories bring their own apps and backend. */
@@ -55,6 +56,7 @@ export const LONG_STORIES = [
   stories('deleted', appsDeleted),
   stories('gitops', syncedWithFlux),
   stories('protection', appsProtected),
+  stories('velero', veleroRead),
   stories('restores', appsRestored),
   // These run last, because they cut the power of nodes.
   stories('clouds', cloudsImitated),

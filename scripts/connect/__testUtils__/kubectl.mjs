@@ -61,7 +61,7 @@ function store(object) {
 function matches({ kind, metadata }) {
   const [label, value] = option('selector')?.split('=') ?? [];
   return (
-    kinds.split(',').includes(`${kind.toLowerCase()}s`) &&
+    kinds.split(/[,.]/).includes(`${kind.toLowerCase()}s`) &&
     (names.length === 0 || names.includes(metadata.name)) &&
     (!label || metadata.labels?.[label] === value)
   );

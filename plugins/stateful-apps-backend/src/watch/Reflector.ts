@@ -216,6 +216,8 @@ export class Reflector {
         // An error can come from the gateway, or from the abort of a silent watch.
         if (event.type !== 'ERROR') this.#options.onResponse();
         lines += 1;
+        // A Backup of all apps sends thousands of records at once.
+        if (lines % POD_SLICE === 0) await nextTurn();
         if (event.type !== 'ERROR') this.#versionAt = clock.now();
         if (this.#take(event) === 'lost' && !cancelRelist) {
           const wait = (this.#listedAt ?? 0) + RELIST_MS - clock.now();

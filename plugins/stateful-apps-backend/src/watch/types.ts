@@ -4,7 +4,6 @@ import {
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppInputs,
   ClaimFacts,
   ControllerRevisionFacts,
   DisruptionBudgetFacts,
@@ -18,6 +17,7 @@ import {
   SnapshotContentFacts,
   SnapshotInputs,
   StatefulSetFacts,
+  ToolInputs,
   VeleroInputs,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
@@ -172,7 +172,7 @@ export interface ClusterWatcher {
   readonly store: ClusterStore;
   /** The other backup tools. Asking starts their watches. */
   readonly tools: {
-    of(set: StatefulSetFacts): Pick<AppInputs, 'velero' | 'cronJob'>;
+    of(set: StatefulSetFacts): ToolInputs;
     velero(
       namespace: string,
       claims: readonly string[],

@@ -96,18 +96,12 @@ export interface VeleroRun {
 export interface VeleroInputs {
   /** The Schedules that include the app's namespace. */
   runs: VeleroRun[];
-  /** The records of the app's PVCs, and of earlier PVCs with their names. */
+  /** The newest records of the app's PVCs, and all those of earlier PVCs with their names. */
   records: VeleroRecord[];
   /** Why Velero's objects are not current, with the fix. There are no records then. */
   unreadable?: string;
   /** With `unreadable`: whether a Schedule may include the namespace. */
   mayApply?: boolean;
-}
-
-/** The volumes that a pod's annotations opt in to Velero's file-system backup, and out of it. */
-export interface VeleroOptIn {
-  included: string[];
-  excluded: string[];
 }
 
 export interface CronJobFacts extends ObjectFacts {
@@ -130,4 +124,12 @@ export interface CronJobInputs {
   dueAt?: string;
   /** Why CronJobs are not current, with the fix. */
   unreadable?: string;
+}
+
+/** What other backup tools have of an app. */
+export interface ToolInputs {
+  /** Absent without Velero, or without the permission to read it. */
+  velero?: VeleroInputs;
+  /** Absent unless the app's annotation names a CronJob. */
+  cronJob?: CronJobInputs;
 }

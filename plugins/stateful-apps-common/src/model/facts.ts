@@ -1,4 +1,3 @@
-import { VeleroOptIn } from './backupTools';
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
 import { PatroniFacts } from './replication';
@@ -61,6 +60,12 @@ export interface PodVolumeFacts {
   medium?: string;
   /** For `hostPath`. */
   path?: string;
+}
+
+/** The volumes that a pod's annotations opt in to Velero's file-system backup, and out of it. */
+export interface VeleroOptIn {
+  included: string[];
+  excluded: string[];
 }
 
 export interface ClaimTemplateFacts {

@@ -1,5 +1,5 @@
 import { BackupStatus } from './backup';
-import { CronJobInputs, VeleroInputs } from './backupTools';
+import { ToolInputs } from './backupTools';
 import { ChangeFacts } from './create';
 import {
   ClaimFacts,
@@ -217,7 +217,7 @@ export interface SeenBefore {
  * All inputs of one assessment. `gatherInputs` collects them, and `assessApp`
  * evaluates them.
  */
-export interface AppInputs {
+export interface AppInputs extends ToolInputs {
   ref: AppRef;
   /** The time of the assessment, ISO 8601. */
   now: string;
@@ -357,10 +357,6 @@ export interface AppInputs {
   claimLosses?: Readonly<Record<string, ClaimLoss>>;
   /** The restores that earlier assessments found. Their PVCs can be gone. */
   restores?: readonly RecordedRestore[];
-  /** Absent without Velero, or without the permission to read it. */
-  velero?: VeleroInputs;
-  /** Absent unless the app's annotation names a CronJob. */
-  cronJob?: CronJobInputs;
   /** `statefulApps.protection.mustSurvive`. Default: `pvc` and `node`. */
   mustSurvive?: readonly LossKind[];
   /** Absent unless this plugin's backups are enabled for the app. */

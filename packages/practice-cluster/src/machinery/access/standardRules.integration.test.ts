@@ -43,7 +43,6 @@ describe('STANDARD_RULES', () => {
       'list apps/deployments',
       'list apps/replicasets',
       'list autoscaling/horizontalpodautoscalers',
-      'list batch/cronjobs',
       'list batch/jobs',
       'list networking.k8s.io/ingresses',
     ]);

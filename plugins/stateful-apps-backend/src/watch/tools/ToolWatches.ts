@@ -1,12 +1,12 @@
 import { Config } from '@backstage/config';
 import { ANNOTATION_BACKUP_CRONJOB } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppInputs,
   CronJobInputs,
   namedClaims,
   namespaceEntryType,
   parseNamespaceList,
   StatefulSetFacts,
+  ToolInputs,
   VeleroInputs,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { OptionalWatches } from '../OptionalWatches';
@@ -44,7 +44,7 @@ export class ToolWatches {
     });
   }
 
-  of(set: StatefulSetFacts): Pick<AppInputs, 'velero' | 'cronJob'> {
+  of(set: StatefulSetFacts): ToolInputs {
     const named = namedClaims(set);
     const velero =
       set.claimTemplates.length + named.length > 0 &&

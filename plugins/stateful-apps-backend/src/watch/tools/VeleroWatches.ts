@@ -112,12 +112,23 @@ export class VeleroWatches {
     const records = claims.flatMap(name => {
       const { uid } =
         store.find('persistentvolumeclaims', name, namespace) ?? {};
-      return RECORDS.flatMap(it =>
+      const all = RECORDS.flatMap(it =>
         this.#records[it].of(namespace, name, uid),
       ).flatMap(({ claim, result }) => {
         const backup = byKey.get(result.backupKey);
         return backup ? { claim, result, backup } : [];
       });
+      // Of a present PVC, only the Schedules' last Backups and the newest copy matter.
+      const [newest] = all
+        .filter(it => it.claim.uid === uid && it.result.outcome === 'copied')
+        .filter(it => it.backup.outcome === 'completed')
+        .sort((a, b) => (a.backup.startedAt < b.backup.startedAt ? 1 : -1));
+      return all.filter(
+        it =>
+          it.claim.uid !== uid ||
+          it === newest ||
+          runs.some(run => run.backup === it.backup),
+      );
     });
     return { runs, records };
   }

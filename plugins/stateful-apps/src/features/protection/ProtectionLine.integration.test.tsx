@@ -1,5 +1,5 @@
 import { renderInTestApp } from '@backstage/test-utils';
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { ProtectionLine } from './ProtectionLine';
 
 const app = { cluster: 'one', namespace: 'shop', name: 'db' };
@@ -51,4 +51,31 @@ it('shows in the fleet why an app is unprotected, and no button that cannot work
   );
   expect(screen.getByText('StorageClass a.b has no snapshots.')).toBeVisible();
   expect(screen.queryByRole('button')).toBeNull();
+});
+
+it("lists a failing tool, and shows a restore's warning before its steps", async () => {
+  const protection = {
+    state: 'protected',
+    reason: 'Scheduled snapshots cover all data.',
+    tools: [{ name: 'CronJob dump', state: 'failing', reason: '<b>No</b>.' }],
+    restores: [
+      {
+        backup: 'nightly-1',
+        takenAt: inMinutes(-60),
+        claims: ['data-db-0'],
+        warning: 'It starts all workloads.',
+        steps: [{ sentence: 'Restore.', command: 'velero restore create' }],
+      },
+    ],
+  };
+  const { container } = await renderInTestApp(
+    <ProtectionLine app={app} protection={protection} />,
+  );
+  expect(container).toHaveTextContent(
+    '<b>No</b>.Velero backup nightly-1 has data-db-0 from',
+  );
+  fireEvent.click(screen.getByText('Show the restore steps'));
+  expect(container).toHaveTextContent(
+    /It starts all workloads\.1\. Restore\..*velero restore create/,
+  );
 });
