@@ -87,8 +87,9 @@ it.each(databases.eachSupportedId())(
     const recreated = { ...loadFixture('web-two-identities'), ref };
     records.observe(recreated, () => {});
     expect(records.of(ref)).toEqual(
-      JSON.parse(record).claims.map(({ createdAt }, index) => ({
+      JSON.parse(record).claims.map(({ uid, createdAt }, index) => ({
         uid: recreated.claims[index].uid,
+        formerUid: uid,
         formerCreatedAt: createdAt,
       })),
     );

@@ -252,7 +252,7 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       transitions: 'replan',
     },
     'copy-snapshot': {
-      phrase: 'restore {snapshot} of {target} into a copy',
+      phrase: 'open {snapshot} of {target} as a copy',
       required: 'snapshot',
       optional: ['ordinal'],
       needsNewerRole: true,
