@@ -36,7 +36,9 @@ function observe(uid, requeue = () => {}) {
         annotations: {},
         app: {},
       },
-      claims: [{ name: 'data-db-0', uid: `${uid}-pvc`, phase: 'Bound' }],
+      claims: [
+        { name: 'data-db-0', uid: `${uid}-pvc`, phase: 'Bound', labels: {} },
+      ],
     },
     requeue,
   );
@@ -61,7 +63,9 @@ it('notices a recreation while the backend was down, and remembers it', async ()
   records = await load();
   observe('second');
   await stored('second');
-  expect((await load()).of(ref)).toEqual([{ uid: 'second-pvc' }]);
+  expect((await load()).of(ref)).toEqual([
+    { uid: 'second-pvc', formerUid: 'first-pvc' },
+  ]);
 });
 
 it('deletes a record an hour after its app', async () => {

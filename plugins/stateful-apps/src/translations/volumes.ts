@@ -71,7 +71,7 @@ export const volumesMessages = {
       one: 'Redo restore',
       all: 'Redo all',
     },
-    afterLoss: 'It lacks the data that was lost before.',
+    afterLoss: 'It lacks the lost data.',
   },
   retained: {
     title: 'Retained snapshots',

@@ -31,7 +31,7 @@ it.each([
     };
     const may = ({ name }) =>
       ['read', 'execute', ...granted].some(it => name.endsWith(it));
-    const start = jest.fn(async () => ({ steps: [] }));
+    const start = jest.fn(async () => ({ request, steps: [] }));
     const service = new AuthorizedRepairService({
       inner: { start },
       settings: readRepairSettings(

@@ -53,7 +53,7 @@ describe('copy-snapshot', () => {
     const unready = web();
     unready.snapshots.items[0].isReady = false;
     expect(refusal(plan(unready))).toContain('not ready');
-    expect(refusal(plan(withCopy(web())))).toContain('delete-copy');
+    expect(refusal(plan(withCopy(web())))).toContain('Delete the copy first');
     const consul = withSnapshots(loadFixture('consul-persistent-healthy'));
     expect(refusal(plan(consul))).toContain('rehearse');
   });
