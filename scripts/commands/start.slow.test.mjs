@@ -10,7 +10,13 @@ import { findListeners } from '../testing/findListeners.mjs';
 import { npmStart } from '../testing/npmStart.mjs';
 
 const PATIENCE = { timeout: 120_000 };
-const APPS = ['consul', 'consul-persistent', 'web'];
+const APPS = [
+  'archive/uploads',
+  'archive/wiki',
+  'course/consul',
+  'course/consul-persistent',
+  'course/web',
+];
 
 let started;
 
@@ -39,9 +45,9 @@ async function signIn(backendUrl, signal) {
 }
 
 /** The ids of all apps, once there are as many as the practice cluster has. */
-async function listApps(ask, signal, count = APPS.length) {
+async function listApps(ask, signal) {
   let apps = [];
-  while (apps.length < count) {
+  while (apps.length < APPS.length) {
     await sleep(250, undefined, { signal });
     const { items } = await ask('/apps');
     apps = items.map(({ id }) => id).sort();
@@ -72,25 +78,24 @@ test(
     const { backendUrl, backendPort } = started;
     assert.equal(backendUrl, `http://localhost:${backendPort}`);
     const ask = await signIn(backendUrl, signal);
-    assert.deepEqual(await listApps(ask, signal, APPS.length + 2), [
-      'practice/archive/uploads',
-      'practice/archive/wiki',
-      ...APPS.map(name => `practice/course/${name}`),
-    ]);
+    assert.deepEqual(
+      await listApps(ask, signal),
+      APPS.map(it => `practice/${it}`),
+    );
   },
 );
 
-test('npm start has a Protected app', PATIENCE, async ({ signal }) => {
+test('npm start has Protected apps', PATIENCE, async ({ signal }) => {
   const ask = await signIn(started.backendUrl, signal);
   let items = [];
-  while (items.length === 0) {
+  while (items.length < 2) {
     await sleep(250, undefined, { signal });
     ({ items } = await ask('/apps?protection=protected'));
   }
-  assert.deepEqual(
-    items.map(({ id }) => id),
-    ['practice/course/consul-persistent'],
-  );
+  assert.deepEqual(items.map(({ id }) => id).sort(), [
+    'practice/archive/wiki',
+    'practice/course/consul-persistent',
+  ]);
 });
 
 test('npm start prints the kubeconfig and the tutorial, and no routine log', () => {
@@ -132,7 +137,7 @@ test('npm start with a kubeconfig shows the apps of its cluster, and nothing can
   const apps = await listApps(ask, signal);
   assert.deepEqual(
     apps,
-    APPS.map(name => `practice-cluster/course/${name}`),
+    APPS.map(it => `practice-cluster/${it}`),
   );
   const { clusters, message } = await ask('/create/options');
   assert.deepEqual(clusters, []);
