@@ -140,6 +140,6 @@ export interface Protection {
   restores?: ToolRestore[];
   /** Set if the state is `unknown` until a scheduled run has finished. */
   isPending?: true;
-  /** Set if the app has no schedule, and a schedule would not protect it. */
-  isUnschedulable?: true;
+  /** Set without `schedule`, if a schedule would protect the app or can be changed. */
+  isSchedulable?: true;
 }

@@ -89,6 +89,7 @@ it('shows a declared tool as a statement, which no drain trusts', () => {
   expect(protection(app)).toEqual({
     state: 'unknown',
     reason: 'Velero is declared, not verified.',
+    isSchedulable: true,
   });
   expect(singleCopies(createContext(app))?.isCertain).toBe(true);
 });

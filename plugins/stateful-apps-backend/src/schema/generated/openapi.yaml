@@ -2272,8 +2272,8 @@ components:
         isPending:
           description: Set if the state is `unknown` until a scheduled run has finished.
           type: boolean
-        isUnschedulable:
-          description: Set if the app has no schedule, and a schedule would not protect it.
+        isSchedulable:
+          description: Set without `schedule`, if a schedule would protect the app or can be changed.
           type: boolean
       required:
         - state

@@ -470,7 +470,7 @@ export interface components {
             tools?: components["schemas"]["BackupToolStatus"][];
             restores?: components["schemas"]["ToolRestore"][];
             isPending?: boolean;
-            isUnschedulable?: boolean;
+            isSchedulable?: boolean;
         };
         ProtectionSchedule: {
             text: string;

@@ -102,12 +102,11 @@ const noData: Rule = context => {
 };
 
 /** A schedule that is set can still be changed or turned off. */
-function isUnschedulable(context: AssessContext): boolean {
+function isSchedulable(context: AssessContext): boolean {
   return (
-    scheduleOf(context).state === 'off' &&
-    (annotatedSchedule(context) ?? 'off') === 'off' &&
-    !noData(context) &&
-    Boolean(whyNotSchedulable(context))
+    scheduleOf(context).state !== 'off' ||
+    (annotatedSchedule(context) ?? 'off') !== 'off' ||
+    !(noData(context) ?? whyNotSchedulable(context))
   );
 }
 
@@ -299,8 +298,9 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
       describeRestoreByHand(context) +
       describeRetention(context),
     ...(newestAt && { newestAt }),
-    ...(schedule && state !== 'off' && { schedule }),
-    ...(isUnschedulable(context) && { isUnschedulable: true }),
+    ...(schedule && state !== 'off'
+      ? { schedule }
+      : isSchedulable(context) && { isSchedulable: true }),
     ...(lastRestore && { lastRestore }),
     ...(survives && !hasLostData(context) && { survives, volumes }),
     ...(tools.length > 0 && { tools }),

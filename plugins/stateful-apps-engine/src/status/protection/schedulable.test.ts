@@ -5,10 +5,10 @@ import { createContext } from '../createContext';
 import { protectionOf } from './protectionOf';
 
 it.each([
-  ['has snapshots', true, undefined, undefined],
-  ['has no snapshots', false, undefined, true],
-  ['has no snapshots, and the schedule off', false, 'off', true],
-  ['has no snapshots, but a schedule to turn off', false, '6h', undefined],
+  ['has snapshots', true, undefined, true],
+  ['has no snapshots', false, undefined, undefined],
+  ['has no snapshots, and the schedule off', false, 'off', undefined],
+  ['has no snapshots, but a schedule to turn off', false, '6h', true],
 ])(
   'offers a schedule by whether it can work: %s',
   (_, hasClass, schedule, expected) => {
@@ -16,6 +16,6 @@ it.each([
     if (!hasClass) inputs.snapshots.classes = [];
     if (schedule)
       inputs.statefulSet.annotations[ANNOTATION_BACKUP_SCHEDULE] = schedule;
-    expect(protectionOf(createContext(inputs)).isUnschedulable).toBe(expected);
+    expect(protectionOf(createContext(inputs)).isSchedulable).toBe(expected);
   },
 );

@@ -121,7 +121,11 @@ describe('the fleet page', () => {
     const { backend } = show(
       [
         consulView(3, {
-          protection: { state: 'unprotected', reason: 'No schedule.' },
+          protection: {
+            state: 'unprotected',
+            reason: 'No schedule.',
+            isSchedulable: true,
+          },
         }),
       ],
       '/',

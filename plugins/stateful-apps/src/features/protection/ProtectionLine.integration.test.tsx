@@ -44,7 +44,6 @@ it('shows in the fleet why an app is unprotected, and no button that cannot work
   const protection = {
     state: 'unprotected',
     reason: 'StorageClass a.b has no snapshots. Ask an administrator.',
-    isUnschedulable: true,
   };
   await renderInTestApp(
     <ProtectionLine isCell app={app} protection={protection} />,

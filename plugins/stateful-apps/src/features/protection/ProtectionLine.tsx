@@ -103,7 +103,7 @@ export function ProtectionLine(props: {
     state !== 'unprotected' && (!isCell || Boolean(newestAt));
   // The tab also offers to change a working schedule, or to turn it off.
   const hasButton =
-    !protection.isUnschedulable &&
+    (schedule ?? protection.isSchedulable) &&
     (isCell ? NOT_PROTECTED.includes(state) : state !== 'no-data');
   return (
     <div className={isCell ? classes.cell : classes.line}>
