@@ -1,5 +1,8 @@
+import assert from 'node:assert/strict';
 import { missingStorage } from '../cluster/prerequisites';
+import { chart, restoreByCommands, saved } from '../disasters/charts';
 import { playAsOwner } from '../disasters/disastersSurvived';
+import { OwnedApp } from '../disasters/OwnedApp';
 import { withSnapshotClass } from '../protection/snapshotClass';
 import { Skip } from '../Report';
 import { Run } from '../Run';
@@ -21,6 +24,30 @@ async function deleteContents({ kubectl, prefix }: Run): Promise<void> {
   await kubectl.run(['delete', ...names, '--wait=false']);
 }
 
+/** The plan's commands restore the one saved replica, and set the PVCs of an added and a scaled-away one aside. */
+async function setAsideByCommands(app: OwnedApp): Promise<void> {
+  await saved(app, chart({ replicas: 1 }));
+  await app.step('the printed commands set the other PVCs aside', async () => {
+    await app.kubectl(
+      'annotate',
+      'statefulset/db',
+      'stateful-apps.io/replication=primary',
+    );
+    await app.operate({ repair: 'scale', replicas: 3 });
+    await app.kubectl('exec', 'db-1', '--', 'touch', '/data/file');
+    await app.operate({ repair: 'scale', replicas: 2 });
+    await restoreByCommands(app);
+    await app.kubectl('exec', 'db-0', '--', 'grep', 'saved', '/data/file');
+    await app.kubectl('exec', 'db-1', '--', 'test', '!', '-e', '/data/file');
+    const { leftoverClaims, loss } = await app.view();
+    assert.deepEqual(
+      leftoverClaims.map(it => it.isOfAllReplicas),
+      [true, true, true],
+    );
+    assert.equal(loss, undefined);
+  });
+}
+
 /** Restores apps that have changed or are gone since their snapshots, as a plain owner. */
 export async function appsRestored(run: Run): Promise<void> {
   const lack = missingStorage(run.storage, 'snapshots');
@@ -31,7 +58,14 @@ export async function appsRestored(run: Run): Promise<void> {
   const play = () =>
     playAsOwner(
       run,
-      [{ smaller: scaledDown, larger: scaledUp, gone: namespaceRestored }],
+      [
+        {
+          smaller: scaledDown,
+          larger: scaledUp,
+          gone: namespaceRestored,
+          commands: setAsideByCommands,
+        },
+      ],
       [{ statefulApps: { snapshots: { enabled: true } } }],
     );
   await withSnapshotClass(run, 'cluster', play, 'Retain').finally(() =>

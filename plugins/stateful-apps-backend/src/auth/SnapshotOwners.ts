@@ -24,7 +24,7 @@ import {
   recordKey,
   recordOfContent,
   wereOwners,
-} from './snapshotRecords';
+} from '../status/snapshotRecords';
 
 const TABLE = 'snapshot_owners';
 

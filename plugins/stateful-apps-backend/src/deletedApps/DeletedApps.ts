@@ -23,7 +23,7 @@ import { isForeignBackup } from '@stateful-apps/engine/backups';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
-import { recordKey, wereOwners } from '../auth/snapshotRecords';
+import { recordKey, wereOwners } from '../status/snapshotRecords';
 import { BackupRepository } from '../backups/types';
 import { readKubeObject } from '../gateway/kubeObject';
 import { TimelineStore } from '../history/timeline/TimelineStore';

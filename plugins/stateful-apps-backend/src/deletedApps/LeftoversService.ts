@@ -16,7 +16,7 @@ import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { CallAuditor } from '../auth/CallAuditor';
 import { AppOwners } from '../auth/owners';
 import { OwnerRecord, SnapshotOwners } from '../auth/SnapshotOwners';
-import { recordKey } from '../auth/snapshotRecords';
+import { recordKey } from '../status/snapshotRecords';
 import { Clock } from '../lib/clock';
 import { CallOptions } from '../lib/http';
 import { findUnclaimed, UnclaimedGroup } from '../status/unclaimed';

@@ -51,11 +51,10 @@ function readAs(owner: string): void {
 }
 
 const hasKubectl = !spawnSync('kubectl', ['version', '--client']).error;
-const withKubectl = hasKubectl ? it : it.skip;
+const withKubectl = hasKubectl ? describe : describe.skip;
 
-withKubectl(
-  'restores a deleted namespace with the printed import',
-  async () => {
+withKubectl('the printed import', () => {
+  it('restores a deleted namespace (requires kubectl)', async () => {
     driver = await BackupDriver.start({
       set: 'web',
       snapshots: true,
@@ -71,7 +70,9 @@ withKubectl(
     const { metadata, spec } = store.get('statefulsets', 'course', 'web');
     await sh('web-1', `echo precious > ${PAGE}`);
     await driver.repair({ repair: 'snapshot-volumes', name: 'first' });
-    const [{ takenAt }] = (await snapshots()).items;
+    // The snapshots of one set can be a second apart.
+    const { items: saved } = await snapshots();
+    const [{ takenAt }] = saved;
     const names = store.list(CONTENTS).map(it => it.metadata.name);
     for (const name of names)
       store.update(CONTENTS, undefined, name, draft => {
@@ -116,14 +117,15 @@ withKubectl(
     await driver.pass(5_000);
     const view = await snapshots();
     expect(view.retained).toBeUndefined();
+    expect(view.items).toHaveLength(2);
     expect(view.items).toEqual(
-      [0, 1].map(ordinal => ({
+      saved.map(({ ordinal, takenAt: savedAt }) => ({
         name: `www-web-${ordinal}-first`,
         claim: `www-web-${ordinal}`,
         ordinal,
         set: 'first',
         state: 'ready',
-        takenAt,
+        takenAt: savedAt,
         bytes: expect.any(Number),
         deletionPolicy: 'Retain',
         isImported: true,
@@ -142,5 +144,5 @@ withKubectl(
       await driver.repair({ ...request, repair: 'restore-volumes' }),
     ).toMatchObject({ state: 'done' });
     expect(await sh('web-1', `cat ${PAGE}`)).toBe('precious\n');
-  },
-);
+  });
+});

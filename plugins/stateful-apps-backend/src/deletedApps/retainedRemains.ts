@@ -7,7 +7,7 @@ import {
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { nameRetained, splitSnapshotName } from '@stateful-apps/engine/status';
 import { OwnerRecord } from '../auth/SnapshotOwners';
-import { recordOfContent } from '../auth/snapshotRecords';
+import { recordOfContent } from '../status/snapshotRecords';
 import { retainedIn, snapshotsIn } from '../watch/imports';
 import { ClusterStore } from '../watch/types';
 import { KnownApp } from './KnownApps';

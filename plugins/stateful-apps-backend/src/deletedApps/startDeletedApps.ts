@@ -17,9 +17,7 @@ type Options = {
 >;
 
 /** Starts to record apps, and to notify the owners of deleted ones. */
-export async function startDeletedApps(
-  options: Options,
-): Promise<{
+export async function startDeletedApps(options: Options): Promise<{
   memories: Prunable[];
   known: KnownApps;
   deleted: DeletedApps;

@@ -4,7 +4,7 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { setNameOfClaim } from '@stateful-apps/engine/status';
-import { recordKey } from '../auth/snapshotRecords';
+import { recordKey } from './snapshotRecords';
 import { ClusterStore } from '../watch/types';
 
 /** PVCs and VolumeSnapshots whose names point to a StatefulSet that does not exist. */

@@ -7,18 +7,41 @@ const event = fc.tuple(
   fc.nat(11),
 );
 
-const isStartOf = (part: Data, all: Data) =>
-  part.every((it, index) => it === all[index]);
-
 /** Every request that the statuses offer. */
 function suggested(app: RestoredApp) {
   const { verdict, identities } = app.view();
   return [verdict, ...identities].flatMap(it => it.next?.requests ?? []);
 }
 
+function expectServed(app: RestoredApp, data: Data): void {
+  expect(app.served).toEqual(app.served.map(() => data));
+}
+
+/** Restores a set, and returns its data. `first` is its snapshot or PVC of the first replica. */
+function restore(app: RestoredApp, snapshot: string, first: string): Data {
+  const data = app.data.get(first)!;
+  // An undo reopens the loss that its restore had ended.
+  const mayHaveLoss = app.view().loss ?? snapshot.startsWith('replaced-');
+  expect(app.operate({ repair: 'restore-volumes', snapshot })).toBe(true);
+  expectServed(app, data);
+  expect(mayHaveLoss ? undefined : app.view().loss).toBeUndefined();
+  return data;
+}
+
+/** Loses every volume, follows the status, and returns the data that this brings back. */
+function recover(app: RestoredApp, wanted: Data): Data {
+  app.lose(...app.served.map((_, it) => `data-db-${it}`));
+  const [request] = suggested(app);
+  expect(request).toMatchObject({ repair: 'restore-volumes' });
+  expect(app.operate(request)).toBe(true);
+  const [data] = app.served;
+  expect(data).not.toEqual([]);
+  expect(data).toEqual(wanted.slice(0, data.length));
+  return data;
+}
+
 it('keeps the data of the chosen set after a restore, whatever follows it', async () => {
-  let restores = 0;
-  let followed = 0;
+  const seen = { restores: 0, recoveries: 0 };
   await fc.assert(
     fc.property(fc.array(event, { minLength: 8, maxLength: 24 }), events => {
       const app = new RestoredApp(2, 'primary');
@@ -26,16 +49,6 @@ it('keeps the data of the chosen set after a restore, whatever follows it', asyn
       const sets = [app.snapshot()];
       // The restored data, and all that was written on top of it.
       let wanted = app.served[0];
-      const restore = (snapshot: string, first: string) => {
-        const data = app.data.get(first)!;
-        const hadLoss = app.view().loss;
-        expect(app.operate({ repair: 'restore-volumes', snapshot })).toBe(true);
-        expect(app.served).toEqual(app.served.map(() => data));
-        if (!hadLoss && !snapshot.startsWith('replaced-'))
-          expect(app.view().loss).toBeUndefined();
-        wanted = data;
-        restores++;
-      };
       for (const [kind, n] of events) {
         const leftovers = app.view().leftoverClaims;
         const undoable = leftovers.filter(it => /-0-replaced-/.test(it.name));
@@ -55,28 +68,24 @@ it('keeps the data of the chosen set after a restore, whatever follows it', asyn
           app.lose(leftovers[n % leftovers.length].name);
         if (kind === 'restore') {
           const set = sets[n % sets.length];
-          restore(set, `data-db-0-${set}`);
+          wanted = restore(app, set, `data-db-0-${set}`);
+          seen.restores++;
         }
         if (kind === 'undo' && undoable.length > 0) {
           const { name, replacedIn } = undoable[n % undoable.length];
           // The undo of a recovery returns to the empty volumes.
-          if (app.data.get(name)!.length > 0) restore(replacedIn!, name);
+          if (app.data.get(name)!.length > 0)
+            wanted = restore(app, replacedIn!, name);
         }
         if (kind === 'loseAll') {
-          app.lose(...app.served.map((_, it) => `data-db-${it}`));
-          const [request] = suggested(app);
-          expect(request).toMatchObject({ repair: 'restore-volumes' });
-          expect(app.operate(request)).toBe(true);
-          expect(isStartOf(app.served[0], wanted)).toBe(true);
-          expect(app.served[0]).not.toEqual([]);
-          wanted = app.served[0];
-          followed++;
+          wanted = recover(app, wanted);
+          seen.recoveries++;
         }
         for (const request of suggested(app)) app.operate(request);
-        expect(app.served).toEqual(app.served.map(() => wanted));
+        expectServed(app, wanted);
       }
     }),
     { numRuns: Number(process.env.PROPERTY_RUNS ?? 150) },
   );
-  expect(Math.min(restores, followed)).toBeGreaterThan(20);
+  expect(Math.min(seen.restores, seen.recoveries)).toBeGreaterThan(20);
 }, 600_000);

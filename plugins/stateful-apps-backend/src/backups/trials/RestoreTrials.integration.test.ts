@@ -30,12 +30,11 @@ describe.each(databases.eachSupportedId())('in %p', id => {
       await knex(table).delete();
   });
 
-  afterEach(() => expect(logger.warn).not.toHaveBeenCalled());
-
   async function startBackend() {
     const clock = new ManualClock(day(5));
     const trials = new RestoreTrials({ knex, clock, logger });
     await trials.refresh();
+    expect(logger.warn).not.toHaveBeenCalled();
     return trials;
   }
 

@@ -22,7 +22,7 @@ import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ClaimTable } from '../volumes/ClaimTable';
-import { RetainedSets } from './RetainedSets';
+import { RetainedSets } from '../volumes/RetainedSets';
 
 /** The pods of a deleted StatefulSet hold their PVCs for a while, so the first answer can be empty. */
 const REFRESH_MS = 30_000;

@@ -14,7 +14,7 @@ import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
-import { RetainedSets } from '../deletedApps/RetainedSets';
+import { RetainedSets } from './RetainedSets';
 import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 
