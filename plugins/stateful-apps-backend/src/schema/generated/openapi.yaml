@@ -2273,7 +2273,8 @@ components:
           description: Set if the state is `unknown` until a scheduled run has finished.
           type: boolean
         isSchedulable:
-          description: Set without `schedule`, if a schedule would protect the app or can be changed.
+          description: Set without `schedule`, if a schedule would protect the app or can
+            be changed.
           type: boolean
       required:
         - state
