@@ -26,7 +26,7 @@ import type { RestoreScope } from './restoreScope';
 import { restoreSources } from './restoreSources';
 
 // After a restore of all replicas, no other PVC may bring the replaced data back,
-// whoever scales the app. So the restore sets those PVCs aside too.
+// even after `kubectl scale`. So the restore sets those PVCs aside too.
 
 /** Whether an empty replica is observed or stated to copy all data from the others. */
 export function copiesAllData(context: AssessContext): boolean {
