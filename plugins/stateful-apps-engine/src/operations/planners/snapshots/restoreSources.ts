@@ -14,6 +14,7 @@ import {
 import { findPlacement } from '../../../forecast/placement';
 import { AssessContext } from '../../../status/context';
 import { lossBefore } from '../../../status/volumes/findLosses';
+import { unixSeconds } from '../../../status/volumes/restores';
 import { isForeign } from '../../../status/volumes/snapshots';
 import { OperationCase } from '../../facts/OperationCase';
 import { storageGuard, whyVolumeDoesNotFit } from '../shared/claimGuards';
@@ -141,7 +142,7 @@ export function lossLabel(
   const lostAt = lossBefore(context, source);
   const seconds = source.aside
     ? source.aside.labels[SNAPSHOT_KEYS.lostAt]
-    : lostAt && String(Math.floor(Date.parse(lostAt) / 1000));
+    : lostAt && String(unixSeconds(lostAt));
   return seconds ? { [SNAPSHOT_KEYS.lostAt]: seconds } : undefined;
 }
 
