@@ -14,4 +14,4 @@ export * from './machinery/patch/strategicMergePatch';
 export { parseFieldSelector } from './machinery/selectors/parseFieldSelector';
 export { parseLabelSelector } from './machinery/selectors/parseLabelSelector';
 export * from './scenarios';
-export { encodeMsgpack } from './programs/consul/snapshot/msgpack';
+export { encodeMsgpack } from './programs/consul/msgpack';

@@ -5,7 +5,7 @@ import {
   readIntendedBackups,
   readMustSurvive,
 } from './backups/settings';
-import { readSnapshotSettings } from './backups/volumes/settings';
+import { readSnapshotSettings } from './backups/snapshotSettings';
 import { PluginContext } from './context/createContext';
 import { readCreateSettings } from './create/settings';
 import { isInMemory } from './lib/database/openDatabase';

@@ -73,7 +73,7 @@ export * from './create/input/parse';
 /** @internal */
 export * from './create/input/requestSchema';
 /** @internal */
-export * from './create/input/types';
+export * from './create/inputTypes';
 /** @internal */
 export * from './create/manifests';
 /** @internal */

@@ -1,3 +1,4 @@
+import { busybox } from './busybox';
 import { Command } from './Command';
 import { consul } from './consul/consul';
 import { consulEntryPoint } from './consul/consulEntryPoint';
@@ -5,7 +6,6 @@ import { finish } from './finish';
 import { git } from './git/git';
 import { Image } from './Image';
 import { nginx, nginxEntryPoint } from './nginx/nginx';
-import { busybox } from './shell/busybox';
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const ROOT_DIRECTORIES = ['/bin', '/etc', '/root', '/tmp', '/usr', '/var'];

@@ -4,12 +4,8 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { MarkdownError } from '../lib/errors';
 import { appRefShape, parseInput } from '../lib/input';
-import {
-  earlierResultShape,
-  joinLinks,
-  linkToApp,
-  toMarkdown,
-} from '../lib/operations/result';
+import { joinLinks, toMarkdown } from '../lib/markdown';
+import { earlierResultShape, linkToApp } from '../lib/operations/result';
 import { ActionDefinition, StepContext } from './defineAction';
 
 const inputSchema = z.object({ ...appRefShape, ...earlierResultShape });

@@ -1,5 +1,5 @@
 import { InputError, ResponseError, stringifyError } from '@backstage/errors';
-import { toMarkdown } from './operations/result';
+import { toMarkdown } from './markdown';
 
 /** The backend's error message, without the HTTP wrapper. */
 export function explainError(error: unknown): string {

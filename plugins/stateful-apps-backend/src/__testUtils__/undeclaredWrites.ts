@@ -7,7 +7,7 @@ import {
   ActionContext,
   ActionHandler,
 } from '../operations/actions/ActionContext';
-import { ACTIONS } from '../operations/actions/perform';
+import { ACTIONS } from '../operations/execute/perform';
 
 const VERBS: Record<PropertyKey, string | undefined> = {
   createObject: 'create',

@@ -66,7 +66,7 @@ import {
   onlyScaled,
   RolloutRepairs,
 } from './write/rollout';
-import { writeApp } from './write/writeApp';
+import { writeApp } from './writeApp';
 
 /** Each server that becomes available changes the StatefulSet's status once. */
 const MAX_ATTEMPTS = 3;

@@ -9,7 +9,7 @@ import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { BackupStatuses, KnownStatus } from '../backups/runs/BackupStatuses';
 import { readBackupSettings } from '../backups/settings';
-import { readSnapshotSettings } from '../backups/volumes/settings';
+import { readSnapshotSettings } from '../backups/snapshotSettings';
 import { isoTime } from '../lib/clock';
 import { settingWarnings } from '../setup/settingWarnings';
 import { AppStore } from '../status/AppStore';

@@ -19,8 +19,10 @@ import { AppOwners } from '../auth/owners';
 import { storeError } from '../backups/repository/BackupFiles';
 import { BackupStorage } from '../backups/repository/createBackupStorage';
 import { BackupSettings } from '../backups/settings';
-import { SnapshotSettings } from '../backups/volumes/settings';
-import { readSnapshotSettings } from '../backups/volumes/settings';
+import {
+  readSnapshotSettings,
+  SnapshotSettings,
+} from '../backups/snapshotSettings';
 import { CreateSettings } from '../create/settings';
 import { mapLimited } from '../lib/async';
 import { isoTime } from '../lib/clock';

@@ -18,7 +18,7 @@ import {
 } from '../backups/repository/createBackupStorage';
 import { Keyring } from '../backups/repository/Keyring';
 import { readBackupSettings, readMustSurvive } from '../backups/settings';
-import { readSnapshotRetention } from '../backups/volumes/settings';
+import { readSnapshotRetention } from '../backups/snapshotSettings';
 import { readBackupStore } from '../backups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';

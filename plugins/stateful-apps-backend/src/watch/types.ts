@@ -30,7 +30,6 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { PodQuery } from '@stateful-apps/engine/apps';
 import { Clock } from '../lib/clock';
-import { Labels } from './store/LabelIndex';
 import { UnreadableObject } from './UnreadableObjects';
 
 /** A number in [0, 1), as `Math.random` gives it. */
@@ -269,3 +268,5 @@ export interface ReflectorState {
   /** The previous state, during the first seconds after a stable watch broke. */
   beforeReconnect?: ReflectorState;
 }
+
+export type Labels = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 import { buildApp } from './buildApp';
 import { parseConsulInput, parseNginxInput } from './input/parse';
-import { ConsulInput, CreateInput, NginxInput } from './input/types';
+import { ConsulInput, CreateInput, NginxInput } from './inputTypes';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 

@@ -1,8 +1,8 @@
 import { loadFixture } from '../__fixtures__';
 import { AppInputs, ConsulProbe } from '../common';
 import { aclError } from '../probe/consul/aclError';
-import { nextRaftRecord } from '../status/consul/history/nextRaftRecord';
 import { nextHistory } from '../status/history/history';
+import { nextRaftRecord } from '../status/records/nextRaftRecord';
 
 const REJECTIONS = (
   ['consul-agent-self', 'consul-raft-configuration'] as const

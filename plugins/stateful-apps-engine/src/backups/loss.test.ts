@@ -1,5 +1,5 @@
 import { consulInputs } from '../status/__testUtils__/consulInputs';
-import { nextRaftRecord } from '../status/consul/history/nextRaftRecord';
+import { nextRaftRecord } from '../status/records/nextRaftRecord';
 import { lacksLostData, recoveryOffer, survivingServers } from './loss';
 import { lossBeforeBackup } from './lossBeforeBackup';
 import { isForeignBackup } from './ownership';

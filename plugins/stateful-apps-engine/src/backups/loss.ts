@@ -10,9 +10,9 @@ import {
   RaftRecord,
 } from '../common';
 import { isLossAccepted } from '../status/acceptedLoss';
-import { totalLossOf } from '../status/consul/history/losses';
-import { raftAnswersOf } from '../status/consul/history/raftAnswers';
-import { isAhead } from '../status/consul/history/raftMarks';
+import { isAhead } from '../status/consul/raftMarks';
+import { totalLossOf } from '../status/records/losses';
+import { raftAnswersOf } from '../status/records/raftAnswers';
 
 export function sharesServer(
   backup: Pick<BackupManifest, 'consul'>,

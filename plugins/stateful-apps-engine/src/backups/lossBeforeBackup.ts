@@ -1,6 +1,6 @@
 import { AppInputs, appUidOf, BackupManifest } from '../common';
 import { isLossAccepted } from '../status/acceptedLoss';
-import { totalLossOf } from '../status/consul/history/losses';
+import { totalLossOf } from '../status/records/losses';
 import { sharesServer } from './loss';
 
 interface BackupFacts {

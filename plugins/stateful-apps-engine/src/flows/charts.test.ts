@@ -15,7 +15,7 @@ import {
 import { summarizeApp } from '../common';
 import { forecast } from '../forecast/forecast';
 import { whyNotReplacePods } from '../operations/judge/vetAdvice';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise, overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 

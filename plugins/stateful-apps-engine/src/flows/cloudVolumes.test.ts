@@ -8,7 +8,7 @@ import {
 } from '../__testUtils__/storageDrivers';
 import { forecast } from '../forecast/forecast';
 import { decideGate } from '../forecast/gate';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { suggestForStatus } from '../operations/status/suggestions';
 import { assessApp } from '../status/assessApp';
 

@@ -9,9 +9,9 @@ import {
   quorumLostInputs,
   withoutServer,
 } from '../operations/__testUtils__/quorumLostInputs';
-import { nextMove } from '../operations/nextMove';
+import { planRepair } from '../operations/plan/planRepair';
 import { planRestore } from '../operations/planners/restore/planRestore';
-import { planRepair } from '../operations/planRepair';
+import { nextMove } from '../operations/run/nextMove';
 import { partitionInSource } from '../operations/steps/writes/inSource';
 import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
 import { askedInputs } from '../recommendations/__testUtils__/askedInputs';

@@ -8,9 +8,9 @@ import {
   withProbe,
 } from '../operations/__testUtils__/quorumLostInputs';
 import { gatherRepairFacts } from '../operations/facts/gatherRepairFacts';
+import { planRepair } from '../operations/plan/planRepair';
 import { recoverCommands } from '../operations/planners/shared/consulCommands';
 import { saveDataStep } from '../operations/planners/shared/consulSteps';
-import { planRepair } from '../operations/planRepair';
 import { keepsRaftData } from '../status/consul/keepsData';
 
 // Constructed cases: each is a recording with further volumes or other answers.

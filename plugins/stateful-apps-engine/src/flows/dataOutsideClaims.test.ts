@@ -7,7 +7,7 @@ import {
 } from '../__testUtils__/chartApp';
 import { forecast } from '../forecast/forecast';
 import { whyNotReplacePods } from '../operations/judge/vetAdvice';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise } from '../recommendations/advise';
 
 const HOST = 'kubernetes.io/hostname';

@@ -14,7 +14,7 @@ import {
 } from '../common';
 import { forecast } from '../forecast/forecast';
 import { withSnapshots } from '../operations/__testUtils__';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise, overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { findSiblings } from '../status/replication/siblings';

@@ -9,7 +9,7 @@ import { annotate, patroniApp } from '../__testUtils__/patroniApp';
 import { AppInputs, offerRepairs, RepairRequest } from '../common';
 import { isRecovering } from '../forecast/gate';
 import { approvedRun } from '../operations/__testUtils__/approvedRun';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { findObstacle } from '../operations/run/obstacles';
 import { withOperation } from '../operations/status/withOperation';
 import { assessWithClock } from '../status/assessApp';

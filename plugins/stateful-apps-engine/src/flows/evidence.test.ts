@@ -12,7 +12,7 @@ import { KNOWN_IMAGES, projectObject } from '../common';
 import { forecast } from '../forecast/forecast';
 import { withSnapshots } from '../operations/__testUtils__';
 import { whyNoConsent } from '../operations/plan/consent';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise, overviewOf } from '../recommendations/advise';
 
 const GALERA = {

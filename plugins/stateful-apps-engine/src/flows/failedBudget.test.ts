@@ -1,6 +1,6 @@
 import { budget, chartApp, refusalOf } from '../__testUtils__/chartApp';
 import { forecast } from '../forecast/forecast';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise } from '../recommendations/advise';
 
 const message = 'jobs.batch does not implement the scale subresource';

@@ -6,7 +6,7 @@ import { makePending, NO_ROOM, report } from '../__testUtils__/waits';
 import { projectObject } from '../common';
 import { forecast } from '../forecast/forecast';
 import { onEmptyDir, quorumLostInputs } from '../operations/__testUtils__';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { assessApp } from '../status/assessApp';
 
 const taint = key => ({ taints: [{ key, effect: 'NoSchedule' }] });

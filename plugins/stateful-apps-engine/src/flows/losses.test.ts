@@ -1,12 +1,12 @@
 import { annotated, chartApp } from '../__testUtils__/chartApp';
 import { patroniApp } from '../__testUtils__/patroniApp';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
+import { nextClaimLosses } from '../status/losses/findLosses';
 import { claimLossesOf, nextClaimRecord } from '../status/volumes/claimRecord';
-import { nextClaimLosses } from '../status/volumes/findLosses';
 
 const SAVED = '2026-11-21T00:00:00Z';
 const LOST = '2026-11-22T00:00:00Z';

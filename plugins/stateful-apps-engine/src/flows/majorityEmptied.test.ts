@@ -5,11 +5,11 @@ import {
   MemberRecord,
   RepairRequest,
 } from '../common';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
-import { nextMemberRecord } from '../status/members/nextMemberRecord';
-import { findLosses } from '../status/volumes/findLosses';
+import { findLosses } from '../status/losses/findLosses';
+import { nextMemberRecord } from '../status/records/nextMemberRecord';
 
 type Storage = 'pvc' | 'emptyDir' | 'container';
 

@@ -14,8 +14,8 @@ import {
 } from '../common';
 import { discardDataCommand } from '../operations/facts/commands';
 import { gatherRepairFacts } from '../operations/facts/gatherRepairFacts';
+import { planRepair } from '../operations/plan/planRepair';
 import { canFormAgainGuard } from '../operations/planners/quorum/guards/canFormAgain';
-import { planRepair } from '../operations/planRepair';
 import { advise } from '../recommendations/advise';
 import { replacePods } from '../status/__testUtils__/replacePods';
 import { assessApp } from '../status/assessApp';

@@ -2,7 +2,7 @@ import { readRecording } from '../__testUtils__/readRecording';
 import { AppInputs } from '../common';
 import { advise } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
-import { nextLineage } from '../status/consul/history/nextLineage';
+import { nextLineage } from '../status/records/nextLineage';
 
 const verdictOf = (inputs: AppInputs) => assessApp(inputs, 1).verdict;
 

@@ -6,8 +6,8 @@ import { forecast } from '../forecast/forecast';
 import { nextTimeline } from '../history/nextTimeline';
 import { approvedRun } from '../operations/__testUtils__/approvedRun';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { nextMove } from '../operations/nextMove';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
+import { nextMove } from '../operations/run/nextMove';
 
 const RESTART = { repair: 'restart' };
 const RESTORE = { repair: 'restore-volumes', snapshot: 'first' };

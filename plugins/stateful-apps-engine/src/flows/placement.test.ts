@@ -7,7 +7,7 @@ import { nodesFindings } from '../create/preflight/nodes';
 import { forecast } from '../forecast/forecast';
 import { withSnapshots } from '../operations/__testUtils__';
 import { nodeFitRisk } from '../operations/judge/risks/nodeFit';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { NEW_REVISION } from '../operations/steps/effects';
 import { createContext } from '../status/createContext';
 import { fittingNodes } from '../status/placement/scheduler';

@@ -6,8 +6,8 @@ import { explainApp } from '../actions/explainApp';
 import { summarizeApp } from '../common';
 import { statusAlert } from '../notifications/notices';
 import { approvedRun } from '../operations/__testUtils__/approvedRun';
-import { nextMove } from '../operations/nextMove';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
+import { nextMove } from '../operations/run/nextMove';
 import { withOperation } from '../operations/status/withOperation';
 import { assessApp, assessWithClock } from '../status/assessApp';
 

@@ -4,11 +4,11 @@ import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
 import { advise, overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
+import { singleCopies } from '../status/losses/copies';
 import {
   NO_SNAPSHOT_CRDS,
   toolEvidenceLeftMs,
 } from '../status/protection/snapshotEvidence';
-import { singleCopies } from '../status/volumes/copies';
 import { loadFixture } from '../testUtils';
 
 const HOUR = 3_600_000;

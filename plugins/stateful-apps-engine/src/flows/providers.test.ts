@@ -17,13 +17,13 @@ import {
   RepairRequest,
 } from '../common';
 import { forecast } from '../forecast/forecast';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { pendingMembers } from '../operations/run/members';
 import { advise, overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
 import { nextHistory } from '../status/history/history';
-import { nextMemberRecord } from '../status/members/nextMemberRecord';
+import { nextMemberRecord } from '../status/records/nextMemberRecord';
 
 type Answer = Partial<MemberReport> | 'silent';
 

@@ -2,7 +2,7 @@ import { loadFixture } from '../__fixtures__';
 import { readRecording } from '../__testUtils__/readRecording';
 import { underSource } from '../__testUtils__/underSource';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { orderedStartWarning } from '../status/checks/identity/orderedStart';

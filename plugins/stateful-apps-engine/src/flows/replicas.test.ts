@@ -9,7 +9,7 @@ import {
 } from '../__testUtils__/chartApp';
 import { forecast } from '../forecast/forecast';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { advise } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { findSiblings } from '../status/replication/siblings';

@@ -8,7 +8,7 @@ import { patroniApp } from '../__testUtils__/patroniApp';
 import { offerVolumeOperations } from '../common';
 import { RestoredApp } from '../operations/__testUtils__/RestoredApp';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 
 const restore = snapshot => ({ repair: 'restore-volumes', snapshot }) as const;
 const codes = plan => plan.risks?.map(it => it.code) ?? [];

@@ -3,7 +3,7 @@ import { memberInputs } from '../__fixtures__/memberInputs';
 import { chartApp, refusalOf } from '../__testUtils__/chartApp';
 import { breakRollout, readyFor } from '../__testUtils__/rollouts';
 import { forecast } from '../forecast/forecast';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { AppObjects } from '../recommendations/__testUtils__/AppObjects';
 import { describeRolloutEffect } from '../recommendations/replicaHelpers';
 import { assessApp } from '../status/assessApp';

@@ -2,7 +2,7 @@ import { memberInputs } from '../__fixtures__/memberInputs';
 import { annotated, chartApp } from '../__testUtils__/chartApp';
 import { projectObject, summarizeApp } from '../common';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { loadFixture } from '../testUtils';

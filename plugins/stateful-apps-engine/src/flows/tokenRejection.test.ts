@@ -11,13 +11,13 @@ import {
 } from '../__testUtils__/rejectedTokens';
 import { AppInputs, describeRun, ProbeError } from '../common';
 import { runOf } from '../operations/__testUtils__/runOf';
-import { nextMove } from '../operations/nextMove';
 import { whyNoConsent } from '../operations/plan/consent';
+import { planRepair } from '../operations/plan/planRepair';
 import { planRestore } from '../operations/planners/restore/planRestore';
-import { planRepair } from '../operations/planRepair';
+import { nextMove } from '../operations/run/nextMove';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
-import { lastingCopies } from '../status/volumes/copies';
+import { lastingCopies } from '../status/losses/copies';
 
 const marksOf = (inputs: AppInputs) =>
   assessApp(inputs, 0).identities.map(it => it.data);

@@ -3,7 +3,7 @@ import { AdviceReason } from '../common';
 import { forecast } from '../forecast/forecast';
 import { quorumLostInputs } from '../operations/__testUtils__/quorumLostInputs';
 import { runOf } from '../operations/__testUtils__/runOf';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { votersCondition } from '../operations/run/conditions';
 import { advise } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';

@@ -7,7 +7,7 @@ import {
   unpinned,
 } from '../__testUtils__/waits';
 import { projectObject } from '../common';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { assessApp } from '../status/assessApp';
 
 function statusOf(inputs) {

@@ -11,7 +11,7 @@ import {
 } from '../__testUtils__/waits';
 import { forecast } from '../forecast/forecast';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { withOperation } from '../operations/status/withOperation';
 import { assessApp, assessWithClock } from '../status/assessApp';
 

@@ -1,5 +1,5 @@
 import { annotated, chartApp } from '../__testUtils__/chartApp';
-import { planRepair } from '../operations/planRepair';
+import { planRepair } from '../operations/plan/planRepair';
 import { forecast } from './forecast';
 
 const DELETE = { type: 'delete-pods', ordinals: [0] };

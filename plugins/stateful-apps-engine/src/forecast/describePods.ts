@@ -8,6 +8,7 @@ import {
   VolumeView,
 } from '../common';
 import { IdentitySlot } from '../status/context';
+import { describeApp } from '../status/losses/copies';
 import { drainOf } from '../status/placement/nodeDrain';
 import {
   losesMemory,
@@ -27,7 +28,6 @@ import {
   whyNoSharedMajority,
 } from '../status/replication/siblings';
 import { whyNoSuccessor } from '../status/replication/succession';
-import { describeApp } from '../status/volumes/copies';
 import { areVolumesTheData } from '../status/volumes/volumeViews';
 import { apparentQuorum, isOpaque } from '../status/workload';
 import { describeHostPaths } from './hostPaths';

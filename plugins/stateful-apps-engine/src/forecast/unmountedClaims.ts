@@ -5,8 +5,8 @@ import {
   parseAsideClaim,
   worstImpact,
 } from '../common';
+import { pinnedNodes } from '../status/nodeAffinity';
 import { assessPatroni } from '../status/replication/patroni';
-import { pinnedNodes } from '../status/volumes/nodeAffinity';
 import { claimSurvival } from '../status/volumes/survival';
 import { worseOutcome } from './cluster';
 import { ForecastCase } from './ForecastCase';

@@ -1,5 +1,5 @@
 import { HealthState, Verdict } from '../common';
-import { evidence } from '../status/checks/check';
+import { evidence } from '../status/evidence';
 import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 
 const FIELDS: Record<

@@ -1,5 +1,5 @@
 import { AppView, ClaimFacts, parseAsideClaim } from '../common';
-import { evidence } from '../status/checks/check';
+import { evidence } from '../status/evidence';
 import { isClaimOf } from '../status/volumes/claimRecord';
 import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 

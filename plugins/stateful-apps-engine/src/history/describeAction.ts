@@ -7,7 +7,7 @@ import {
   TimelineEntry,
   titleOfRun,
 } from '../common';
-import { evidence } from '../status/checks/check';
+import { evidence } from '../status/evidence';
 
 const MAX_OBJECTS = 20;
 

@@ -1,5 +1,5 @@
 import { AppView, listFirst, NodeFacts } from '../common';
-import { evidence } from '../status/checks/check';
+import { evidence } from '../status/evidence';
 import { isKnown, Track } from './Track';
 
 const SENTENCES: Record<NodeFacts['ready'], string> = {

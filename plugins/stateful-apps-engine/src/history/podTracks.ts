@@ -1,5 +1,5 @@
 import { IdentityView, PodFacts } from '../common';
-import { evidence } from '../status/checks/check';
+import { evidence } from '../status/evidence';
 import { EntryDraft, isKnown, Track } from './Track';
 
 const NONE = 'none';

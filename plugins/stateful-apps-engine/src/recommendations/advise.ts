@@ -22,17 +22,17 @@ import {
 } from '../status/consul/outsideServers';
 import { AssessContext } from '../status/context';
 import { createContext } from '../status/createContext';
-import { protectionOf } from '../status/protection/protectionOf';
-import { declaredTool } from '../status/protection/snapshotEvidence';
-import { adviseRecreation } from '../status/source/adviseRecreation';
-import { describeSource } from '../status/source/describeSource';
-import { findSource } from '../status/source/findSource';
 import {
   describeApp,
   lastingCopies,
   singleCopies,
   slotsWithData,
-} from '../status/volumes/copies';
+} from '../status/losses/copies';
+import { protectionOf } from '../status/protection/protectionOf';
+import { declaredTool } from '../status/protection/snapshotEvidence';
+import { adviseRecreation } from '../status/source/adviseRecreation';
+import { describeSource } from '../status/source/describeSource';
+import { findSource } from '../status/source/findSource';
 import { volumeViews } from '../status/volumes/volumeViews';
 import { isOpaque } from '../status/workload';
 import {

@@ -1,7 +1,9 @@
 import {
+  annotateCommand,
   ANNOTATION_ACCEPTED_LOSS,
   AppInputs,
   RecordedLoss,
+  StatefulSetFacts,
   wholeSeconds,
 } from '../common';
 
@@ -46,4 +48,15 @@ export function describeFutureAcceptance(facts: Facts): string[] {
         `Annotation ${ANNOTATION_ACCEPTED_LOSS} is ignored, because its time is in the future. Remove it, or set the present time in UTC.`,
       ]
     : [];
+}
+
+/**
+ * Each backend replica saw the loss at a different time, but all before the
+ * operator runs this command.
+ */
+export function acceptLossCommand(set: StatefulSetFacts): string {
+  return annotateCommand(
+    set,
+    `${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+  );
 }

@@ -10,21 +10,22 @@ import {
   SetView,
 } from '../common';
 import { whatIsChecked } from './checked';
-import { AppCase } from './checks/app/AppCheck';
-import { assessVerdict } from './checks/app/assessVerdict';
-import { openLossOf } from './checks/app/volumeLost';
-import { assessIdentity } from './checks/identity/assessIdentity';
-import { IdentityCase, IdentityVerdict } from './checks/identity/IdentityCheck';
+import { nextDowntime, OverdueOutage } from './checks/app/downtime';
+import { AppCase } from './checks/AppCheck';
+import { assessIdentity } from './checks/assessIdentity';
+import { assessVerdict } from './checks/assessVerdict';
+import { IdentityCase, IdentityVerdict } from './checks/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
 import { knownCertificate } from './consul/certificates';
 import { nextOutageClock } from './consul/outageClock';
 import { AssessContext } from './context';
 import { hasData, isLive } from './contextQueries';
 import { createContext } from './createContext';
-import { nextDowntime, OverdueOutage } from './history/downtime';
 import { knownAsOf } from './history/knownAsOf';
+import { lossBefore } from './losses/findLosses';
 import { assessMembers } from './members/assessMembers';
 import { apartView } from './placement/placement';
+import { openLossOf } from './protection/openLoss';
 import { assessPatroni } from './replication/patroni';
 import { roleOf } from './replication/roles';
 import { coveringBudgets } from './replication/selectors';
@@ -37,7 +38,6 @@ import {
   podView,
 } from './views/identityViews';
 import { leftoverClaims } from './volumes/claimViews';
-import { lossBefore } from './volumes/findLosses';
 import { snapshotsView } from './volumes/snapshots';
 import { volumeViews } from './volumes/volumeViews';
 import { assessPages } from './web';

@@ -7,9 +7,9 @@ import {
   StatefulSetFacts,
   withoutTemplateSettings,
 } from '../common';
-import { observeAgent } from './consul/observeAgent';
 import { IdentitySlot } from './context';
-import { isProviderUnused } from './members/optionalProvider';
+import { observeAgent } from './observed/observeAgent';
+import { isProviderUnused } from './observed/optionalProvider';
 
 /** The official image declares this directory as a `VOLUME`. */
 const IMAGE_VOLUME = '/consul/data';

@@ -9,8 +9,8 @@ import {
   ResourceName,
 } from '../common';
 import { assessApp } from './assessApp';
-import { APP_CHECKS } from './checks/app/assessVerdict';
 import { checkQueried } from './checks/app/availability';
+import { APP_CHECKS } from './checks/assessVerdict';
 
 /** The expected reason of each fixture. */
 const MODES: Record<FixtureName, FailureMode> = {

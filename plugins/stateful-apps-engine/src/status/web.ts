@@ -5,10 +5,10 @@ import {
   PageView,
   WebProbe,
 } from '../common';
-import { evidence } from './checks/check';
+import { notProbedReason } from './consul/probeAccess';
 import { AssessContext, IdentitySlot } from './context';
 import { timeSince } from './contextQueries';
-import { notProbedReason } from './probeAccess';
+import { evidence } from './evidence';
 import { THRESHOLDS } from './thresholds';
 
 function recentProbe(

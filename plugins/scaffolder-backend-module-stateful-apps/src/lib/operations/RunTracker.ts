@@ -3,7 +3,8 @@ import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
 import { explainError, isTransient, statusOf } from '../errors';
 import type { TaskContext } from './context';
 import { runPath } from './links';
-import { describeEnd, markdownLink, toMarkdown } from './result';
+import { describeEnd } from './result';
+import { markdownLink, toMarkdown } from '../markdown';
 
 type RunState = 'not-started' | 'running' | 'ended' | 'unknown';
 

@@ -8,7 +8,6 @@ import {
   caveatsOfRun,
   describeRun,
   formatAppName,
-  escapeMarkdown,
   lossOfRun,
   lossAtStake,
   undoOf,
@@ -16,6 +15,7 @@ import {
   withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
+import { joinLinks, markdownLink, toMarkdown } from '../markdown';
 import { repairPath, runPath } from './links';
 
 /** Users who may neither read logs nor compare backups can read a task's log and output. */
@@ -41,34 +41,6 @@ export const earlierResultShape = {
       "An earlier step's summary. A failed task shows no output, so this step's error repeats it",
     ),
 };
-
-/** Escaping would break a command in backticks, or a URL. */
-const VERBATIM = /(`[^`\n]+`|https?:\/\/[\w./:?=&%+-]+)/;
-
-/** A timestamp in prose. In a command, it follows `=` or a quote. */
-const TIMESTAMP = /(?<= )(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)(?:\.\d+)?Z/g;
-
-/** A message as Markdown, in which outside text stays text. */
-export function toMarkdown(text: string): string {
-  return text
-    .split(VERBATIM)
-    .map((part, at) =>
-      at % 2 === 0
-        ? escapeMarkdown(part.replace(TIMESTAMP, '$1 $2 UTC'))
-        : part,
-    )
-    .join('');
-}
-
-/** A Markdown link. Its label stays text. */
-export function markdownLink(label: string, url: string): string {
-  return `[${escapeMarkdown(label)}](<${url}>)`;
-}
-
-/** Markdown links in one line. */
-export function joinLinks(links: Array<string | false | undefined>): string {
-  return links.filter(Boolean).join(' · ');
-}
 
 /** A Markdown link to the app's own page, which exists with or without an entity. */
 export function linkToApp(ref: AppRef, appUrl: string): string {

@@ -14,7 +14,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { AppRecord } from '../../status/AppStore';
 import { BackupLookup } from '../../status/sources';
 import { BackupSettings, isActive, scheduleOf, whyDisabled } from '../settings';
-import { SnapshotSettings, whyNoSnapshots } from '../volumes/settings';
+import { SnapshotSettings, whyNoSnapshots } from '../snapshotSettings';
 
 export type KnownStatus = Omit<
   NonNullable<AppInputs['backups']>,

@@ -25,7 +25,7 @@ import { Reading } from '../runs/BackupStatuses';
 import { dueAfter, isOutdated, syncDueTime, timingOf } from '../runs/dueTimes';
 import { RunTracker } from '../runs/RunTracker';
 import { isActive, Schedule, scheduleOf } from '../settings';
-import { SnapshotSettings, whyNoSnapshots } from './settings';
+import { SnapshotSettings, whyNoSnapshots } from '../snapshotSettings';
 import { SnapshotWriter } from './SnapshotWriter';
 
 /** The facts of an app whose view has not changed are read again this often. */

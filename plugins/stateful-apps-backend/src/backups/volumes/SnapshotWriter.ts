@@ -28,7 +28,7 @@ import { StoredRun } from '../runs/BackupRuns';
 import { BackupState, BackupStates } from '../runs/BackupStates';
 import { isOfSet, RepairActivity } from '../runs/RepairActivity';
 import { isActive, scheduleOf } from '../settings';
-import { SnapshotSettings } from './settings';
+import { SnapshotSettings } from '../snapshotSettings';
 
 /** The next run is minutes away, so a request that fails like this is sent once more. */
 const TRANSIENT: readonly GatewayErrorReason[] = [

@@ -30,10 +30,10 @@ import {
   spareFilledVolumes,
 } from '@stateful-apps/engine/create';
 import { readExistingApp } from '../readExistingApp';
-import { readKeptApp } from '../readKeptApp';
 import { CreateSettings } from '../settings';
 import { clusterErrorMessage, knownObjects } from './clusterReads';
 import { gatherPreflightFacts, PreflightSources } from './gatherPreflightFacts';
+import { readKeptApp } from './readKeptApp';
 
 export interface PreparedRequest {
   facts: PreflightFacts;

@@ -18,8 +18,8 @@ import {
   selectorPatch,
   strategyPatch,
 } from '@stateful-apps/engine/operations';
-import { requireInputs, sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
+import { requireInputs, sendPatch } from './objects';
 import { objectRef } from './pods';
 import { PINNED_RETRY_MS, retryFor } from './retryFor';
 

@@ -9,8 +9,8 @@ import {
   returnTemplate,
   specPatch,
 } from '@stateful-apps/engine/operations';
-import { sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
+import { sendPatch } from './objects';
 import { objectRef } from './pods';
 import { PINNED_RETRY_MS, retryFor } from './retryFor';
 

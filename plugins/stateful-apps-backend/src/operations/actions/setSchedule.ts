@@ -1,6 +1,6 @@
 import { schedulePatch } from '@stateful-apps/engine/operations';
-import { sendPatch } from '../volumes/objects';
 import { ActionHandler } from './ActionContext';
+import { sendPatch } from './objects';
 
 export const setSchedule: ActionHandler<'set-schedule'> = async (
   { setUid, schedule },

@@ -6,10 +6,10 @@ import { sleep } from '../../lib/clock';
 import { containerState } from '../../pods/podObject';
 import { PodStartWait } from '../../pods/PodStartWait';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { errorSentence, mustRetry } from '../actions/backupSource';
+import { appObjectRef } from '../actions/objects';
 import { objectRef, readPod } from '../actions/pods';
 import { freePodName } from '../actions/rescuePod';
-import { errorSentence, mustRetry } from '../restore/backupSource';
-import { appObjectRef } from '../volumes/objects';
 
 type Action = Extract<RepairAction, { type: 'check-image' }>;
 

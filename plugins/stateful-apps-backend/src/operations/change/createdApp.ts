@@ -4,9 +4,9 @@ import { CreatedApps } from '../../create/CreatedApps';
 import { probeTargets } from '../../probe/probeTargets';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';
+import { requireInputs } from '../actions/objects';
 import { retryFor } from '../actions/retryFor';
 import { currentServer, runInServer } from '../actions/servers';
-import { requireInputs } from '../volumes/objects';
 
 /** The kubelet updates a mounted Secret within its sync period and cache lifetime, a minute each by default. */
 const SYNC_MS = 5 * 60_000;

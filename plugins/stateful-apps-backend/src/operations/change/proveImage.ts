@@ -8,10 +8,10 @@ import {
 } from '../../backups/rehearsal/rehearse';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { errorSentence, mustRetry, openBackup } from '../actions/backupSource';
 import { freePodName } from '../actions/rescuePod';
 import { backupNames } from '../actions/saveData';
 import { runInServer } from '../actions/servers';
-import { errorSentence, mustRetry, openBackup } from '../restore/backupSource';
 
 /** Reads the snapshot that the run's backup step stored. `undefined` if ACLs allowed only a copy of the files. */
 async function findSnapshot(

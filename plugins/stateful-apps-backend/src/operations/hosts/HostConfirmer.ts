@@ -25,8 +25,8 @@ import { CallAuditor } from '../../auth/CallAuditor';
 import { callerOf } from '../../auth/callers';
 import { RepairSettings } from '../../lib/repairSettings';
 import { AppLookup } from '../../status/AppLookup';
+import { ObjectMeta } from '../actions/objects';
 import { RepairCall, RepairService } from '../RepairService';
-import { ObjectMeta } from '../volumes/objects';
 import { whyCannotConfirm } from './whyCannotConfirm';
 
 /** The StatefulSet's status changes often during an outage, and each change is a conflict. */

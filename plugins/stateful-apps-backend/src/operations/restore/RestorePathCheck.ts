@@ -8,13 +8,13 @@ import {
 import { once } from 'node:events';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';
+import { findLeader } from '../actions/backupSource';
 import {
   checkRestorePath,
   NoResponseError,
   obstacleIn,
 } from '../actions/restorePath';
 import { currentServers } from '../actions/servers';
-import { findLeader } from './backupSource';
 
 /** Allows for several commands on busy nodes. A silent server or a large backup holds up the plan no longer. */
 const TIMEOUT_MS = 20_000;

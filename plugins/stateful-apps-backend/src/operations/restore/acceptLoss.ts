@@ -3,9 +3,9 @@ import { lacksLostData } from '@stateful-apps/engine/backups';
 import { acceptedLossPatch } from '@stateful-apps/engine/operations';
 import { isoTime, sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { notesWithCode } from '../actions/backupSource';
 import { UnfinishedError } from '../actions/errors';
-import { sendPatch } from '../volumes/objects';
-import { notesWithCode } from './backupSource';
+import { sendPatch } from '../actions/objects';
 
 const STAYS = 'The backup lacks the lost data, so the data loss status stays.';
 

@@ -20,7 +20,7 @@ import {
   OpenBackup,
   pickServer,
   runInLeader,
-} from './backupSource';
+} from '../actions/backupSource';
 import { noteWithNames } from './report';
 
 /** Consul's limit for one request to check permissions. */

@@ -7,8 +7,8 @@ import { CatalogEntry } from '@stateful-apps/engine/backups';
 import chunk from 'lodash/chunk';
 import { isIP, isIPv6 } from 'node:net';
 import { ActionContext } from '../actions/ActionContext';
+import { pickServer } from '../actions/backupSource';
 import { readPod } from '../actions/pods';
-import { pickServer } from './backupSource';
 
 /** The catalog does not record an agent's gossip port, so Consul's default is assumed. */
 const GOSSIP_PORT = 8301;

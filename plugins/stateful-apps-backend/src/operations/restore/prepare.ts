@@ -7,6 +7,12 @@ import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import {
+  errorSentence,
+  openBackup,
+  pickServer,
+  requireSource,
+} from '../actions/backupSource';
 import { acceptsLowMemory, requireMemory } from '../actions/requireMemory';
 import {
   checkRestorePath,
@@ -17,12 +23,6 @@ import { retryFor } from '../actions/retryFor';
 import { currentServers } from '../actions/servers';
 import { LockLostError } from '../journal/RepairJournal';
 import { notesOf } from '../journal/restricted';
-import {
-  errorSentence,
-  openBackup,
-  pickServer,
-  requireSource,
-} from './backupSource';
 import { checkKeys, describeEmptySelection } from './checkKeys';
 
 /** Covers a server that restarts during the check, without delaying a refusal for long. */

@@ -11,15 +11,15 @@ import {
 import chunk from 'lodash/chunk';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { UnfinishedError } from '../actions/errors';
-import { awaitAgents } from '../actions/reconnectClients';
 import {
   digestLive,
   leftToOperator,
   openBackup,
   pickServer,
   runInLeader,
-} from './backupSource';
+} from '../actions/backupSource';
+import { UnfinishedError } from '../actions/errors';
+import { awaitAgents } from '../actions/reconnectClients';
 import { isOwnBackup, joinAbsentAgents, toAgent } from './joinAbsentAgents';
 import { leftoversOf, noteWithNames, sessionDigest } from './report';
 

@@ -1,7 +1,11 @@
 import chunk from 'lodash/chunk';
 import { ActionHandler } from '../actions/ActionContext';
+import {
+  leftToOperator,
+  openBackup,
+  runInLeader,
+} from '../actions/backupSource';
 import { UnfinishedError } from '../actions/errors';
-import { leftToOperator, openBackup, runInLeader } from './backupSource';
 import { leftoversOf, noteWithNames, sessionDigest } from './report';
 
 const BATCH = 64;

@@ -7,15 +7,6 @@ import {
 import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { requireDataSpace } from '../actions/diskSpace';
-import { ActionUndoneError } from '../actions/errors';
-import { requireMemory } from '../actions/requireMemory';
-import { restoreThrough } from '../actions/restorePath';
-import { retryFor } from '../actions/retryFor';
-import { currentServers } from '../actions/servers';
-import { writeKeys } from '../actions/writeKeys';
-import { LockLostError } from '../journal/RepairJournal';
-import { JournalNote } from '../journal/restricted';
 import {
   digestLive,
   errorSentence,
@@ -25,7 +16,16 @@ import {
   OpenBackup,
   openBackup,
   pickServer,
-} from './backupSource';
+} from '../actions/backupSource';
+import { requireDataSpace } from '../actions/diskSpace';
+import { ActionUndoneError } from '../actions/errors';
+import { requireMemory } from '../actions/requireMemory';
+import { restoreThrough } from '../actions/restorePath';
+import { retryFor } from '../actions/retryFor';
+import { currentServers } from '../actions/servers';
+import { writeKeys } from '../actions/writeKeys';
+import { LockLostError } from '../journal/RepairJournal';
+import { JournalNote } from '../journal/restricted';
 import { measuredMemory } from './prepare';
 import { sessionDigest } from './report';
 

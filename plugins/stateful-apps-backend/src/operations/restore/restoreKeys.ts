@@ -7,9 +7,6 @@ import {
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { ActionUndoneError } from '../actions/errors';
-import { inTransactions } from '../actions/writeKeys';
-import { notesOf } from '../journal/restricted';
 import {
   digestLive,
   errorSentence,
@@ -17,7 +14,10 @@ import {
   OpenBackup,
   openBackup,
   runInLeader,
-} from './backupSource';
+} from '../actions/backupSource';
+import { ActionUndoneError } from '../actions/errors';
+import { inTransactions } from '../actions/writeKeys';
+import { notesOf } from '../journal/restricted';
 import { checkKeys, KeyPlan, planKeys } from './checkKeys';
 
 /** A key that a client changes during the restore is read and written again, this often at most. */

@@ -3,9 +3,6 @@ import { KeySelection } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { compareRestored } from '@stateful-apps/engine/backups';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { UnfinishedError } from '../actions/errors';
-import { writeKeys } from '../actions/writeKeys';
-import { LockLostError } from '../journal/RepairJournal';
 import {
   digestLive,
   errorSentence,
@@ -13,7 +10,10 @@ import {
   OpenBackup,
   openBackup,
   pickServer,
-} from './backupSource';
+} from '../actions/backupSource';
+import { UnfinishedError } from '../actions/errors';
+import { writeKeys } from '../actions/writeKeys';
+import { LockLostError } from '../journal/RepairJournal';
 import { planKeys } from './checkKeys';
 import { noteWithNames } from './report';
 

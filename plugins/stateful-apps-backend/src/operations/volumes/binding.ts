@@ -7,14 +7,14 @@ import {
   VolumeSpec,
 } from '@stateful-apps/engine/operations';
 import { ActionContext } from '../actions/ActionContext';
-import { objectRef } from '../actions/pods';
 import {
   appObjectRef,
   ObjectMeta,
   readClaim,
   readObject,
   sendPatch,
-} from './objects';
+} from '../actions/objects';
+import { objectRef } from '../actions/pods';
 
 // Each function that changes a binding makes one attempt, and throws until the
 // cluster has reached the state that it describes.

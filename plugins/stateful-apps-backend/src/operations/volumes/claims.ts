@@ -9,9 +9,9 @@ import {
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';
+import { readClaim, requireInputs, sendPatch } from '../actions/objects';
 import { deleteIfExists, objectRef } from '../actions/pods';
 import { LockLostError } from '../journal/RepairJournal';
-import { readClaim, requireInputs, sendPatch } from './objects';
 
 /** Raises the storage requests. The next step waits for the volumes. */
 export const expandClaims: ActionHandler<'expand-claims'> = async (

@@ -5,11 +5,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
+import { appObjectRef, readObject } from '../actions/objects';
 import { deleteIfExists, readPod } from '../actions/pods';
 import { retryFor } from '../actions/retryFor';
 import { LockLostError } from '../journal/RepairJournal';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, readObject } from './objects';
 
 /** Kubernetes creates the PVCs within a second, unless it is refused. */
 const CLAIMS_MS = 60_000;

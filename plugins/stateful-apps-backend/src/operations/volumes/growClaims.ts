@@ -12,7 +12,7 @@ import {
   isOutcomeUnknown,
   UnfinishedError,
 } from '../actions/errors';
-import { requireInputs, sendPatch } from './objects';
+import { requireInputs, sendPatch } from '../actions/objects';
 
 /** Covers a new pod's scheduling, and the kubelet's search for larger volumes about every 90 s. */
 const GROW_MS = 5 * 60_000;

@@ -1,10 +1,10 @@
 import { RepairNote, VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { readClaim } from '../actions/objects';
 import { deleteIfExists } from '../actions/pods';
 import { notesOf } from '../journal/restricted';
 import { reserve, retain } from './binding';
 import { keepTrying } from './keepTrying';
-import { readClaim } from './objects';
 
 /** The volume that a swap brings in, once `stage-volumes` has journaled it. */
 export function incomingOf(

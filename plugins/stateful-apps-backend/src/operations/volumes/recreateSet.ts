@@ -16,9 +16,14 @@ import {
   isOutcomeUnknown,
   ObstacleError,
 } from '../actions/errors';
+import {
+  ObjectMeta,
+  readObject,
+  requireInputs,
+  sendPatch,
+} from '../actions/objects';
 import { deleteIfExists, objectRef } from '../actions/pods';
 import { LockLostError } from '../journal/RepairJournal';
-import { ObjectMeta, readObject, requireInputs, sendPatch } from './objects';
 
 type Action = Extract<RepairAction, { type: 'recreate-set' }>;
 type FoundSet = SetManifest & { metadata: ObjectMeta };

@@ -4,9 +4,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
+import { readObject } from '../actions/objects';
 import { deleteIfExists } from '../actions/pods';
 import { readVolume } from './binding';
-import { readObject } from './objects';
 
 /** The scheduler chose the node before the PVC was bound, so its binding of the pod is already on the way. */
 const BINDING_MS = 3_000;

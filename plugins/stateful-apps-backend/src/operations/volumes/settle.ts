@@ -14,10 +14,15 @@ import {
 } from '@stateful-apps/engine/operations';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isObstacle, isOutcomeUnknown } from '../actions/errors';
+import {
+  appObjectRef,
+  readClaim,
+  readObject,
+  sendPatch,
+} from '../actions/objects';
 import { deleteIfExists } from '../actions/pods';
 import { readVolume, rebind, reserve, setPolicyIfBound } from './binding';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, readClaim, readObject, sendPatch } from './objects';
 import { incomingOf } from './prepareSwap';
 import { rescheduleIfMisplaced } from './rescheduleIfMisplaced';
 import { removeStagingPod } from './stageVolumes';

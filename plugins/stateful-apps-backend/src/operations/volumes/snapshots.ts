@@ -4,8 +4,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { flushWrites } from '../../pods/flushWrites';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { appObjectRef, readObject } from '../actions/objects';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, readObject } from './objects';
 
 /** Most drivers are ready within this time. A cloud driver can upload for hours. */
 const READY_MS = 10_000;

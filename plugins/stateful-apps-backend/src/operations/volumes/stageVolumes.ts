@@ -8,10 +8,10 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { withAppResources } from '@stateful-apps/engine/operations';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/errors';
+import { appObjectRef, readClaim, readObject } from '../actions/objects';
 import { deleteIfExists } from '../actions/pods';
 import { readVolume } from './binding';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, readClaim, readObject } from './objects';
 import { incomingOf } from './prepareSwap';
 
 /** How long a staging pod may be unschedulable beside its replica, whose node may simply be full. */

@@ -15,16 +15,16 @@ import { isoTime } from '../../lib/clock';
 import { PodObject } from '../../pods/podObject';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
-import { deleteIfExists, readPod } from '../actions/pods';
-import { readVolume } from './binding';
-import { keepTrying } from './keepTrying';
 import {
   appObjectRef,
   ObjectMeta,
   readClaim,
   readObject,
   sendPatch,
-} from './objects';
+} from '../actions/objects';
+import { deleteIfExists, readPod } from '../actions/pods';
+import { readVolume } from './binding';
+import { keepTrying } from './keepTrying';
 import { handOver, incomingOf } from './prepareSwap';
 
 const CLAIMS = 'persistentvolumeclaims';

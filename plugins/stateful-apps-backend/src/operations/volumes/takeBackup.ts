@@ -1,7 +1,7 @@
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
 import { ActionHandler } from '../actions/ActionContext';
+import { errorSentence, requireSource } from '../actions/backupSource';
 import { LockLostError } from '../journal/RepairJournal';
-import { errorSentence, requireSource } from '../restore/backupSource';
 
 /** Stores a safety backup next to the scheduled ones. */
 export const takeBackup: ActionHandler<'take-backup'> = async (_, context) => {

@@ -13,10 +13,9 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { compact } from '../../lib/compact';
-import { ClusterStore } from '../types';
+import { ClusterStore, Labels } from '../types';
 import { EventLog } from './EventLog';
 import { claimPrefixesOf, objectKey } from './keys';
-import { Labels } from './LabelIndex';
 import { Index } from './ObjectIndex';
 import { stemKey, StoreIndexes } from './StoreIndexes';
 import { isTemporaryPodOf } from './temporaryPodNames';

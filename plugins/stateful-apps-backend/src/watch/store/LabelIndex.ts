@@ -1,6 +1,5 @@
+import { Labels } from '../types';
 import { Index } from './ObjectIndex';
-
-export type Labels = Readonly<Record<string, string>>;
 
 /** A namespace with fewer objects is searched faster than indexed, and needs no memory for that. */
 const MIN_INDEXED = 32;

@@ -1,6 +1,6 @@
 import { asRecord } from '../../lib/json';
 import { ConsulOptions } from '../../model';
-import { agentFields } from '../input/companyFields';
+import { agentFields } from '../companyFields';
 
 type AgentOptions = Pick<ConsulOptions, 'datacenter' | 'extraConfig'>;
 

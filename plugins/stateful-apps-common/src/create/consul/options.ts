@@ -3,7 +3,7 @@ import { majorityOf } from '../../lib/majority';
 import { ConsulOptions } from '../../model';
 import { resolveClaim } from '../buildObjects';
 import { DEFAULT_IMAGES } from '../defaultImages';
-import { ConsulInput } from '../input/types';
+import { ConsulInput } from '../inputTypes';
 import { resolvePodOptions } from '../podOptions';
 import { resolvePodSecurity } from '../podSecurity';
 import { COURSE_GRACE_SECONDS } from './layout';

@@ -1,5 +1,5 @@
 import { z } from 'zod/v3';
-import { agentFields, podFields } from './companyFields';
+import { agentFields, podFields } from '../companyFields';
 import { fields } from './fields';
 
 const shared = z.object({

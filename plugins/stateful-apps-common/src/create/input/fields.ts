@@ -2,6 +2,7 @@
 import { z } from 'zod/v3';
 import { normalizeQuantity } from '../../input/text';
 import { asName } from '../../lib/json';
+import { podFields } from '../companyFields';
 import { checkGitRef, checkGitRepository } from './checkGit';
 import {
   checkAppName,
@@ -10,7 +11,6 @@ import {
   checkObjectName,
 } from './checkNames';
 import { checkQuantity, checkSize, checkTopologyKey } from './checkPodSettings';
-import { podFields } from './companyFields';
 
 export const MAX_REPLICAS = 50;
 

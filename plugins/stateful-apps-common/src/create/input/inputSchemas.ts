@@ -1,7 +1,7 @@
 import { z } from 'zod/v3';
-import { agentFields } from './companyFields';
+import { agentFields } from '../companyFields';
+import { ConsulInput, NginxInput } from '../inputTypes';
 import { claimField, createFields, fields, imageField } from './fields';
-import { ConsulInput, NginxInput } from './types';
 
 const antiAffinity = z
   .object({

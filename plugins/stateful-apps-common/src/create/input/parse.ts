@@ -5,6 +5,7 @@ import {
   requireSecurityChoices,
   resolveConsulOptions,
 } from '../consul/options';
+import { CreateInput, NginxInput } from '../inputTypes';
 import { imagesOf } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
 import { checkImageReference } from './checkPodSettings';
@@ -12,7 +13,6 @@ import { convertInput } from './convertInput';
 import { pathsOf } from './givenInputs';
 import { consulInputSchema, nginxInputSchema } from './inputSchemas';
 import { createAppRequestSchema } from './requestSchema';
-import { CreateInput, NginxInput } from './types';
 
 const SHOWN = 20;
 

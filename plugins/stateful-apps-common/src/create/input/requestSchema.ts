@@ -8,10 +8,10 @@ import {
   CreateAppRequest,
   ResourceOptions,
 } from '../../model';
+import { agentFields, podFields } from '../companyFields';
 import { COURSE_GRACE_SECONDS } from '../consul/layout';
 import { gossipSecret } from '../consul/secrets';
 import { checkPages } from './checkPages';
-import { agentFields, podFields } from './companyFields';
 import { expectedOwnerField, fields, MAX_REPLICAS } from './fields';
 import { isGiven } from './givenInputs';
 

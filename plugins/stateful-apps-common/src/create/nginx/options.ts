@@ -1,7 +1,7 @@
 import { HtmlOptions, NginxOptions } from '../../model';
 import { resolveClaim } from '../buildObjects';
 import { DEFAULT_IMAGES } from '../defaultImages';
-import { NginxInput } from '../input/types';
+import { NginxInput } from '../inputTypes';
 import { resolvePodOptions } from '../podOptions';
 import { resolvePodSecurity } from '../podSecurity';
 

@@ -1,9 +1,9 @@
 import { TYPICAL_DURATIONS } from '../../common';
-import { matchesNodeName } from '../../status/consul/addresses';
 import { ConsulFinding } from '../../status/consul/assessConsul';
 import { isReadReplica } from '../../status/consul/outsideServers';
 import { countQuorum, QuorumCount } from '../../status/consul/quorum';
 import { isReturning } from '../../status/identityState';
+import { matchesNodeName } from '../../status/observed/addresses';
 import { ForecastCase, mayCountOn } from '../ForecastCase';
 import { keepsData } from '../replicaFacts';
 

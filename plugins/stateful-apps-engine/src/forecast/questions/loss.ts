@@ -1,6 +1,6 @@
 import { dataVolumesOf, hasUnlocatedData } from '../../common';
+import { pinnedNodes } from '../../status/nodeAffinity';
 import { assessPatroni } from '../../status/replication/patroni';
-import { pinnedNodes } from '../../status/volumes/nodeAffinity';
 import { claimSurvival } from '../../status/volumes/survival';
 import { hasNoData } from '../consul/raftState';
 import { describeDataDoubt, keepsData } from '../replicaFacts';

@@ -1,5 +1,5 @@
 import { AppView, MemberView } from '../../common';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { Observation, Track } from '../Track';
 
 /** A server of the app's cluster, with the replica that runs it. */

@@ -9,13 +9,13 @@ import { overviewOf } from '../../recommendations/advise';
 import { assessApp } from '../../status/assessApp';
 import { createContext } from '../../status/createContext';
 import { nextHistory } from '../../status/history/history';
+import { nextClaimLosses } from '../../status/losses/findLosses';
 import {
   claimLossesOf,
   nextClaimRecord,
   withClaimLosses,
 } from '../../status/volumes/claimRecord';
-import { nextClaimLosses } from '../../status/volumes/findLosses';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 import { withSnapshots } from './withSnapshots';
 
 const GIB = 2 ** 30;

@@ -1,8 +1,8 @@
 import { loadFixture } from '../../__fixtures__';
 import { annotatedBy } from '../../__testUtils__/annotatedBy';
 import { AppInputs, RepairRequest, RepairRun } from '../../common';
+import { planRepair } from '../plan/planRepair';
 import { planRestore } from '../planners/restore/planRestore';
-import { planRepair } from '../planRepair';
 import { approvedRun } from './approvedRun';
 import { onEmptyDir, quorumLostInputs } from './quorumLostInputs';
 import { withCopy } from './withCopy';

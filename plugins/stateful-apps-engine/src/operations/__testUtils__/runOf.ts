@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../common';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 
 /**
  * A quorum repair as stored in the journal after its approval.

@@ -1,5 +1,5 @@
 import { AppInputs, projectObject } from '../../common';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 import { ephemeralClaims } from '../steps/objects/ephemeralClaims';
 
 /** Adds the PVCs that Kubernetes creates for a copy of the set `first`. */

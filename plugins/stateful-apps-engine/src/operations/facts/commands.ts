@@ -6,8 +6,8 @@ import {
 } from '../../common';
 import { LeftoverMember } from '../../status/consul/leave';
 import { AssessContext, IdentitySlot } from '../../status/context';
+import { remainingCopies } from '../../status/losses/deletionCost';
 import { locateData } from '../../status/volumes/dataLocation';
-import { remainingCopies } from '../../status/volumes/deletionCost';
 import { dataVolumeOf, isClaimRecreated, isOnLostNode } from './serverState';
 
 /** The command that lists the pods, their nodes and the PVCs. */

@@ -1,7 +1,7 @@
 import { annotatedBy } from '../../__testUtils__/annotatedBy';
 import { AppInputs, StatefulSetFacts } from '../../common';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 
 const MINUTE = 60_000;
 const TRACKING = 'argocd.argoproj.io/tracking-id';

@@ -7,8 +7,8 @@ import {
   quote,
   shellCommand,
 } from '../../common';
-import { evidence } from '../../status/checks/check';
 import { AssessContext } from '../../status/context';
+import { evidence } from '../../status/evidence';
 import {
   HOST_OFF_PATTERN,
   HostOffConfirmation,

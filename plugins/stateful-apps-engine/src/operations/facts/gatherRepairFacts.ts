@@ -1,8 +1,7 @@
 import { AppInputs, RecordedServer } from '../../common';
-import { advertisedHost } from '../../status/consul/addresses';
 import { assessConsul } from '../../status/consul/assessConsul';
-import { isAhead } from '../../status/consul/history/raftMarks';
 import { keepsRaftData } from '../../status/consul/keepsData';
+import { isAhead } from '../../status/consul/raftMarks';
 import { recordsOf } from '../../status/consul/recordedServers';
 import {
   hasHiddenLog,
@@ -14,6 +13,7 @@ import { AssessContext } from '../../status/context';
 import { serverContainer } from '../../status/contextQueries';
 import { createContext } from '../../status/createContext';
 import { restartsAfterExit } from '../../status/identityState';
+import { advertisedHost } from '../../status/observed/addresses';
 import { planRollout } from '../../status/rollout/rollout';
 import { findSource } from '../../status/source/findSource';
 import { locateData } from '../../status/volumes/dataLocation';

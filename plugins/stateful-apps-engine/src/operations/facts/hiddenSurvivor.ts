@@ -1,9 +1,9 @@
 import { listNames, RecordedServer, RECOVER_BY_HAND } from '../../common';
-import { hostOf } from '../../status/consul/addresses';
+import { isAccessDenied } from '../../status/consul/probeAccess';
 import { dataClaimOf, recordsOf } from '../../status/consul/recordedServers';
 import { hasHiddenLog, ServerView } from '../../status/consul/serverView';
 import { AssessContext } from '../../status/context';
-import { isAccessDenied } from '../../status/probeAccess';
+import { hostOf } from '../../status/observed/addresses';
 import { locateData } from '../../status/volumes/dataLocation';
 
 /** Why the record cannot vouch for a server, as the rest of a sentence. */

@@ -1,6 +1,6 @@
 import { AppInputs, ConsulMemberFacts, IdentityChange } from '../../common';
 import { LOST_AT, quorumLostInputs, withProbe } from '../__testUtils__';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 
 const inputs = quorumLostInputs();
 const [first, second] = inputs.history;

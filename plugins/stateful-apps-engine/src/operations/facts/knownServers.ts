@@ -1,6 +1,6 @@
-import { hostOf } from '../../status/consul/addresses';
 import { ConsulFinding } from '../../status/consul/assessConsul';
 import { AssessContext } from '../../status/context';
+import { hostOf } from '../../status/observed/addresses';
 import { KnownServer, PodTermination } from './RepairFacts';
 import { lossSeenSince } from './serverState';
 

@@ -10,8 +10,8 @@ import {
   shellCommand,
   StatefulSetFacts,
 } from '../../common';
-import { evidence } from '../../status/checks/check';
 import { AssessContext } from '../../status/context';
+import { evidence } from '../../status/evidence';
 import {
   beforeArgoPause,
   describeSource,

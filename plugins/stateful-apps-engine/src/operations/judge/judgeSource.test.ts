@@ -7,8 +7,8 @@ import { createContext } from '../../status/createContext';
 import { approvedRun } from '../__testUtils__';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
+import { nextMove } from '../run/nextMove';
 import { judgeSource } from './judgeSource';
 
 const FLUX = {

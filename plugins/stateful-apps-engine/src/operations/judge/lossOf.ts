@@ -1,7 +1,7 @@
 import { listNames, LossStatement, PodFacts } from '../../common';
 import { describeLostEdits } from '../../forecast/replicaFacts';
+import { terminatingClaimsOf } from '../../status/losses/deletionCost';
 import { locateData } from '../../status/volumes/dataLocation';
-import { terminatingClaimsOf } from '../../status/volumes/deletionCost';
 import { outlivesClaim } from '../../status/volumes/survival';
 import { OperationCase, StatedLoss } from '../facts/OperationCase';
 import { describeOverwrite, overwrittenPages } from './overwrittenPages';

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 
 it.each([
   [2, ['Consul tolerates 1 server failure now, and none afterwards.']],

@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 
 /** Two replicas at the newest revision, and the revision before it. */
 function changed(before: string, now: string) {

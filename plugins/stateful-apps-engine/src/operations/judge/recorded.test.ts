@@ -10,9 +10,9 @@ import {
 import { forecast } from '../../forecast/forecast';
 import { advise } from '../../recommendations/advise';
 import { approvedRun } from '../__testUtils__/approvedRun';
-import { nextMove } from '../nextMove';
+import { planRepair } from '../plan/planRepair';
 import { revisionToStart } from '../plan/revisionToStart';
-import { planRepair } from '../planRepair';
+import { nextMove } from '../run/nextMove';
 
 const RESTART = { repair: 'restart' } as const;
 const restartPod = (ordinal: number) =>

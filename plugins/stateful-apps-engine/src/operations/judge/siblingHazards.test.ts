@@ -1,8 +1,8 @@
 import { readRecording } from '../../__testUtils__/readRecording';
 import { AppInputs, RepairGuard, RepairRequest, RepairRun } from '../../common';
 import { createContext } from '../../status/createContext';
-import { remainingCopies } from '../../status/volumes/deletionCost';
-import { planRepair } from '../planRepair';
+import { remainingCopies } from '../../status/losses/deletionCost';
+import { planRepair } from '../plan/planRepair';
 import { findObstacle } from '../run/obstacles';
 import { APPS, HAZARDS } from './__testUtils__/hazards';
 import { whyNotReplacePods } from './vetAdvice';

@@ -1,6 +1,6 @@
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
-import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
+import { planRepair } from './planRepair';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 

@@ -9,11 +9,11 @@ import {
   RepairRequest,
   RepairRun,
 } from '../../common';
-import { isAhead } from '../../status/consul/history/raftMarks';
+import { isAhead } from '../../status/consul/raftMarks';
 import { approvedRun, onEmptyDir, quorumLostInputs } from '../__testUtils__';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
+import { nextMove } from '../run/nextMove';
 import { pinsOf } from '../steps/pins';
+import { planRepair } from './planRepair';
 
 const lost = quorumLostInputs();
 const bases = [

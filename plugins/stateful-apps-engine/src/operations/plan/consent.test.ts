@@ -2,8 +2,8 @@ import { loadFixture } from '../../__fixtures__';
 import { REPAIR_RISKS, typedConsent } from '../../common';
 import { approvedRunsOf } from '../__testUtils__/everyOperation';
 import { createRisk } from '../judge/riskRules';
-import { planRepair } from '../planRepair';
 import { whyNoConsent } from './consent';
+import { planRepair } from './planRepair';
 
 it.each([
   ['none', 'snapshot-volumes'],

@@ -1,7 +1,7 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { RepairGuard } from '../../common';
-import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
+import { planRepair } from './planRepair';
 
 const GHOST = 'ba0b6297-5080-582b-e070-916700525ef2';
 

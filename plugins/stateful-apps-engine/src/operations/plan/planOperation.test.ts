@@ -5,8 +5,8 @@ import {
   RepairAction,
   RepairGuard,
 } from '../../common';
-import { planRepair } from '../planRepair';
 import { OperationRequest } from './planOperation';
+import { planRepair } from './planRepair';
 
 /** A summary of the plan's actions. */
 function actions(inputs: AppInputs, request: OperationRequest): string[] {

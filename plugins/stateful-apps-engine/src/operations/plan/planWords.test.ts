@@ -1,7 +1,7 @@
 import { DetectedApp } from '../../common';
 import { onEmptyDir, quorumLostInputs } from '../__testUtils__';
-import { planRepair } from '../planRepair';
 import { consulRightsOf } from '../steps/aclPermissions';
+import { planRepair } from './planRepair';
 
 const inputs = quorumLostInputs();
 

@@ -2,8 +2,8 @@ import { AppInputs, RepairRequest } from '../../common';
 import { createContext } from '../../status/createContext';
 import { revisionsOf } from '../judge/prechecks/startBlockers';
 import { roundsOf } from '../judge/Round';
-import { planRepair } from '../planRepair';
 import { NEW_REVISION } from '../steps/effects';
+import { planRepair } from './planRepair';
 
 /**
  * The revision for which a plan needs `AppInputs.podStart`.

@@ -3,9 +3,9 @@ import { ago, makePending, report } from '../../__testUtils__/waits';
 import { ANNOTATION_MACHINES_OFF } from '../../common';
 import { assessWithClock } from '../../status/assessApp';
 import { onEmptyDir, quorumLostInputs, runOf } from '../__testUtils__';
-import { nextMove } from '../nextMove';
 import { withOperation } from '../status/withOperation';
 import { joinStep } from '../steps/progress';
+import { nextMove } from './nextMove';
 
 const HOURS = 5 * 3600;
 const NO_NODE =

@@ -1,9 +1,9 @@
 import { loadFixture } from '../../__fixtures__';
 import { caveatsOfRun, describeRun, VAULT_DELETED } from '../../common';
 import { approvedRun, quorumLostInputs } from '../__testUtils__';
-import { nextMove } from '../nextMove';
+import { planRepair } from '../plan/planRepair';
 import { planRestore } from '../planners/restore/planRestore';
-import { planRepair } from '../planRepair';
+import { nextMove } from './nextMove';
 
 const AT = '2026-11-22T10:00:00Z';
 const healthy = loadFixture('consul-persistent-healthy');

@@ -1,12 +1,15 @@
 import { AppInputs, RepairRun } from '../../common';
 import { AssessContext, IdentitySlot } from '../../status/context';
 import { createContext } from '../../status/createContext';
-import { describeMember, primaryFix } from '../../status/replication/checks';
 import {
   assessPatroni,
   positionAt,
   REPORT_LAG_MS,
 } from '../../status/replication/patroni';
+import {
+  describeMember,
+  primaryFix,
+} from '../../status/replication/patroniAdvice';
 import {
   successorsOf,
   whyNoSuccessor,

@@ -3,9 +3,9 @@ import { annotatedBy } from '../../__testUtils__/annotatedBy';
 import { AppInputs, ConsulProbe, describeRun, RepairRun } from '../../common';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { withProbe } from '../__testUtils__/quorumLostInputs';
-import { nextMove } from '../nextMove';
 import { OperationRequest } from '../plan/planOperation';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
+import { nextMove } from './nextMove';
 
 /** A running maintenance operation, and the observed cluster. */
 class Story {

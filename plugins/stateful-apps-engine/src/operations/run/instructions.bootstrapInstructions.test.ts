@@ -1,5 +1,5 @@
 import { onEmptyDir, quorumLostInputs, runOf } from '../__testUtils__';
-import { nextMove } from '../nextMove';
+import { nextMove } from './nextMove';
 
 const lost = quorumLostInputs();
 

@@ -6,7 +6,7 @@ import {
   runOf,
   withProbe,
 } from '../__testUtils__';
-import { nextMove } from '../nextMove';
+import { nextMove } from './nextMove';
 
 const lost = onEmptyDir(quorumLostInputs());
 const step = runOf(lost).plan.steps.findIndex(

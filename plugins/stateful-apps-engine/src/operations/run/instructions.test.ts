@@ -1,6 +1,6 @@
 import { AppInputs, ConsulProbe, RepairRun } from '../../common';
 import { onClaims, quorumLostInputs, runOf, withProbe } from '../__testUtils__';
-import { nextMove } from '../nextMove';
+import { nextMove } from './nextMove';
 
 const lost = onClaims(quorumLostInputs());
 const [best, weaker] = lost.pods;

@@ -1,6 +1,6 @@
 import { AppInputs, OPERATIONS, RepairRun } from '../../common';
 import { approvedRunsOf } from '../__testUtils__/everyOperation';
-import { nextMove } from '../nextMove';
+import { nextMove } from './nextMove';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;

@@ -1,8 +1,8 @@
 import { AppInputs, asSentence, RepairMove, RepairRun } from '../../common';
-import { remainingTasks } from '../nextMove';
 import { describeAbandonedRestore } from './abandonedRestore';
 import { describeLeftovers, requireOperator } from './instructions';
 import { INVISIBLE_MS } from './interruptions';
+import { remainingTasks } from './nextMove';
 import { HOW_TO_RECREATE } from './recreationMove';
 
 /** A leftover pod harms no client, and its run keeps every other operation waiting. */

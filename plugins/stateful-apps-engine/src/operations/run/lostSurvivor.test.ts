@@ -1,8 +1,7 @@
 import { lossOfRun, RepairRun } from '../../common';
-import { describeBackups } from '../../status/consul/checks/describeBackups';
+import { describeBackups } from '../../status/checks/consul/describeBackups';
 import { createContext } from '../../status/createContext';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 import { passTime, replacePod } from './modelChecker/__testUtils__/events';
 import {
   JUST_NOW,
@@ -11,6 +10,7 @@ import {
 } from './modelChecker/__testUtils__/observe';
 import { lost } from './modelChecker/__testUtils__/situations';
 import { World } from './modelChecker/__testUtils__/World';
+import { nextMove } from './nextMove';
 
 /** The survivor's pod is deleted after the repair has saved its data. */
 function interrupted(storage: World['storage']) {

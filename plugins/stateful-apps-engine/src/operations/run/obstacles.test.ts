@@ -4,7 +4,7 @@ import {
   quorumLostInputs,
 } from '../__testUtils__/quorumLostInputs';
 import { runOf } from '../__testUtils__/runOf';
-import { nextMove } from '../nextMove';
+import { nextMove } from './nextMove';
 
 describe('a quorum repair that waits for voters while the status names another remedy', () => {
   const inputs = onEmptyDir(quorumLostInputs());

@@ -1,8 +1,8 @@
 import { makeUnready, ON_DELETE } from '../../__testUtils__/chartApp';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { budgets, managedApp } from '../__testUtils__/managedApp';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
+import { nextMove } from './nextMove';
 import { pendingTurn } from './restartInTurn';
 
 let app;

@@ -1,8 +1,8 @@
 import { loadFixture } from '../../__fixtures__';
 import { AppInputs } from '../../common';
 import { approvedRun } from '../__testUtils__/approvedRun';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
+import { nextMove } from './nextMove';
 
 /** An app without a PDB, whose first pods are not ready. */
 function withUnready(count: number): AppInputs {

@@ -1,7 +1,7 @@
 import { loadFixture } from '../../__fixtures__/loadFixture';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
-import { nextMove } from '../nextMove';
+import { nextMove } from './nextMove';
 
 const shifted = (at, seconds) =>
   new Date(Date.parse(at) + seconds * 1000).toISOString();

@@ -1,6 +1,6 @@
 import { AppInputs, describeClaims, RepairRun } from '../../common';
 import { createContext } from '../../status/createContext';
-import { findLosses } from '../../status/volumes/findLosses';
+import { findLosses } from '../../status/losses/findLosses';
 import { isRecovery } from '../steps/progress';
 
 /**

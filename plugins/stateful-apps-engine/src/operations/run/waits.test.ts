@@ -8,9 +8,9 @@ import {
 import { assessApp, assessWithClock } from '../../status/assessApp';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
+import { planRepair } from '../plan/planRepair';
 import { withOperation } from '../status/withOperation';
+import { nextMove } from './nextMove';
 
 /** A run whose first step of this type has been due for so many seconds. */
 function runAt(inputs, request, type, seconds) {

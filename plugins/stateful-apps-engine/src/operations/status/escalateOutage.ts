@@ -7,9 +7,9 @@ import {
   shellCommand,
 } from '../../common';
 import { Assessment } from '../../status/assessApp';
-import { evidence } from '../../status/checks/check';
-import { operatorStep } from '../../status/checks/nextStep';
-import { OverdueOutage } from '../../status/history/downtime';
+import { OverdueOutage } from '../../status/checks/app/downtime';
+import { evidence } from '../../status/evidence';
+import { operatorStep } from '../../status/nextStep';
 
 /** The outage is planned, or the facts about it are outdated. */
 const EXEMPT: readonly FailureMode[] = [

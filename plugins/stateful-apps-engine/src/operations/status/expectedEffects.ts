@@ -11,10 +11,10 @@ import {
 } from '../../common';
 import { isLossAccepted } from '../../status/acceptedLoss';
 import { Assessment } from '../../status/assessApp';
-import { IdentityVerdict } from '../../status/checks/identity/IdentityCheck';
-import { totalLossOf } from '../../status/consul/history/losses';
+import { IdentityVerdict } from '../../status/checks/IdentityCheck';
 import { AssessContext, IdentitySlot } from '../../status/context';
 import { isReady } from '../../status/identityState';
+import { totalLossOf } from '../../status/records/losses';
 import { EXPECTED_DURATIONS } from '../../status/thresholds';
 import { Effect } from '../steps/effects';
 import { isRecovery } from '../steps/progress';

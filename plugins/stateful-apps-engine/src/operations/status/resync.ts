@@ -2,7 +2,7 @@ import { offerRepairs, RepairRequest } from '../../common';
 import { Assessment } from '../../status/assessApp';
 import { isLive } from '../../status/contextQueries';
 import { createContext } from '../../status/createContext';
-import { pinnedNodes } from '../../status/volumes/nodeAffinity';
+import { pinnedNodes } from '../../status/nodeAffinity';
 import { findLostHost } from '../facts/fencing/lostHosts';
 
 /**

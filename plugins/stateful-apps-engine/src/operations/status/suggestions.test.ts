@@ -3,15 +3,15 @@ import { approvedRun } from '../__testUtils__/approvedRun';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
-import { nextMove } from '../nextMove';
-import { planRepair } from '../planRepair';
-import { suggestAfterRun } from './suggestions';
+import { planRepair } from '../plan/planRepair';
+import { nextMove } from '../run/nextMove';
 import {
   CONFIRMATIONS,
   deadEnds,
   refusals,
   statusOf,
 } from './__testUtils__/deadEnds';
+import { suggestAfterRun } from './suggestions';
 
 it.each(FIXTURE_NAMES)(
   'each button of %s passes, waits or asks for a confirmation',

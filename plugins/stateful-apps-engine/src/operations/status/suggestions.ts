@@ -12,8 +12,8 @@ import {
   startedChanges,
   stepOf,
 } from '../../common';
+import { planRepair } from '../plan/planRepair';
 import { repeatOf, repeatOrUndo } from '../planners/finish/unfinished';
-import { planRepair } from '../planRepair';
 
 /** The operation that answers a reason of an app or a replica. */
 const REMEDIES = new Map<string, RepairKind>([

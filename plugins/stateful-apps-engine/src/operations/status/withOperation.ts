@@ -10,9 +10,9 @@ import {
   wholeSeconds,
 } from '../../common';
 import { Assessment } from '../../status/assessApp';
-import { evidence } from '../../status/checks/check';
-import { nextStep, operatorStep } from '../../status/checks/nextStep';
 import { createContext } from '../../status/createContext';
+import { evidence } from '../../status/evidence';
+import { nextStep, operatorStep } from '../../status/nextStep';
 import { describeStopping } from '../../status/rollout/describeStopping';
 import { THRESHOLDS } from '../../status/thresholds';
 import {

@@ -1,7 +1,7 @@
 import { dataSurvival, hasUnlocatedData, isClearedWithPod } from '../../common';
 import { findPlacement } from '../../forecast/placement';
-import { evidence } from '../../status/checks/check';
 import { hasData, unknownReason } from '../../status/contextQueries';
+import { evidence } from '../../status/evidence';
 import { separationOf, sharedNodes } from '../../status/placement/placement';
 import { coveringBudgets } from '../../status/replication/selectors';
 import { volumeViews } from '../../status/volumes/volumeViews';

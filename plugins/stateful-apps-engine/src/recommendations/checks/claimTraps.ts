@@ -1,5 +1,5 @@
 import { namedClaims } from '../../common';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { adviseRecreation } from '../../status/source/adviseRecreation';
 import { sharedDataVolume } from '../../status/volumes/sharedVolumes';
 import { AdviceCheck } from '../AdviceCheck';

@@ -6,7 +6,7 @@ import {
 } from '../../__testUtils__/chartApp';
 import { patroniApp } from '../../__testUtils__/patroniApp';
 import { withSnapshots } from '../../operations/__testUtils__/withSnapshots';
-import { planRepair } from '../../operations/planRepair';
+import { planRepair } from '../../operations/plan/planRepair';
 import { loadFixture } from '../../testUtils';
 import { advise, overviewOf } from '../advise';
 

@@ -1,5 +1,5 @@
 import { matchesLabels, shellCommand } from '../../common';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { describeFailedCount, permanentLimit } from '../../status/workload';
 import { AdviceCheck } from '../AdviceCheck';
 

@@ -1,6 +1,6 @@
 import { isClearedWithPod, nameVolumes } from '../../common';
 import { hostPathsLeftBy } from '../../forecast/hostPaths';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { withPrecautions } from '../../status/source/adviseRecreation';
 import { scratchHint } from '../../status/volumes/scratchHint';
 import { isDataInferred, volumeViews } from '../../status/volumes/volumeViews';

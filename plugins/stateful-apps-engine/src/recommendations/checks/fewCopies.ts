@@ -1,4 +1,4 @@
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { assessMembers } from '../../status/members/assessMembers';
 import { dataWithFewCopies, nameData } from '../../status/members/memberData';
 import { AdviceCheck } from '../AdviceCheck';

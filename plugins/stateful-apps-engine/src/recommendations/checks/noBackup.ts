@@ -4,8 +4,8 @@ import {
   quote,
   shellCommand,
 } from '../../common';
-import { hasLostData } from '../../status/checks/app/volumeLost';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
+import { hasLostData } from '../../status/protection/openLoss';
 import {
   annotatedSchedule,
   protectionOf,

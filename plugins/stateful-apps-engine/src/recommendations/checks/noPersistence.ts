@@ -1,5 +1,5 @@
 import { DataDirectory, majorityOf } from '../../common';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { restartsAfterExit } from '../../status/identityState';
 import { adviseRecreation } from '../../status/source/adviseRecreation';
 import { coveringMount, hiddenMount } from '../../status/volumes/dataLocation';

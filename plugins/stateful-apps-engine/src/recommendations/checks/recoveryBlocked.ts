@@ -4,8 +4,8 @@ import {
   RECOVERY_NAMES,
   RecoveryCheck,
 } from '../../common';
-import { evidence } from '../../status/checks/check';
 import { lastRecoveryCheck } from '../../status/consul/chartAccess';
+import { evidence } from '../../status/evidence';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** Which recoveries are or may be blocked, and each obstacle once with its fix. `undefined` if none is. */

@@ -1,5 +1,5 @@
-import { evidence } from '../../status/checks/check';
 import { hasData, unknownReason } from '../../status/contextQueries';
+import { evidence } from '../../status/evidence';
 import { isOpaque } from '../../status/workload';
 import { AdviceCheck } from '../AdviceCheck';
 

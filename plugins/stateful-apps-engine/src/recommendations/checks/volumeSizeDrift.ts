@@ -1,6 +1,6 @@
 import { sizeText } from '../../common';
 import { adviseAlignment } from '../../operations/planners/volumes/adviseAlignment';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { findSizeDrift } from '../../status/volumes/sizeDrift';
 import { AdviceCheck } from '../AdviceCheck';
 import { patchFields } from '../patch';

@@ -1,5 +1,5 @@
 import { ANNOTATION_SAME_PAGE, shellCommand } from '../../common';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { coveringMount } from '../../status/volumes/dataLocation';
 import { assessPages, expectsIndex } from '../../status/web';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';

@@ -4,10 +4,10 @@ import {
   shellCommand,
 } from '../../common';
 import { keepsAgentTokenOnPvc } from '../../operations/judge/chartTasks';
-import { evidence } from '../../status/checks/check';
 import { assessConsul } from '../../status/consul/assessConsul';
 import { rerunJobStep } from '../../status/consul/helmChart';
-import { replacements } from '../../status/volumes/findLosses';
+import { evidence } from '../../status/evidence';
+import { replacements } from '../../status/losses/findLosses';
 import { startedEmpty } from '../../status/volumes/lostData';
 import { AdviceCheck } from '../AdviceCheck';
 

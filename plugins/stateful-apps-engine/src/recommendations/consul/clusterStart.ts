@@ -1,11 +1,11 @@
-import { evidence } from '../../status/checks/check';
 import { assessConsul } from '../../status/consul/assessConsul';
 import {
   joinFix,
   joinTargets,
   outsideJoins,
 } from '../../status/consul/joinTargets';
-import { observeAgent } from '../../status/consul/observeAgent';
+import { evidence } from '../../status/evidence';
+import { observeAgent } from '../../status/observed/observeAgent';
 import {
   adviseRecreation,
   RECREATE_AROUND_PODS,

@@ -1,6 +1,6 @@
 import { ArgumentFacts, ConsulTraits } from '../../common';
 import { changeArgument } from '../../operations/steps/writes/changeArgument';
-import { evidence } from '../../status/checks/check';
+import { evidence } from '../../status/evidence';
 import { AdviceCheck } from '../AdviceCheck';
 import { patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';

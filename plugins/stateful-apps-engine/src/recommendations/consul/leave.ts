@@ -1,6 +1,6 @@
 import { LEAVE_SECONDS } from '../../common';
-import { evidence } from '../../status/checks/check';
 import { leaveFailureReasons } from '../../status/consul/leave';
+import { evidence } from '../../status/evidence';
 import { AdviceCheck } from '../AdviceCheck';
 import {
   leaveOnTerminate,

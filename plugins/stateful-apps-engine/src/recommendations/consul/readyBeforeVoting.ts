@@ -4,10 +4,10 @@ import {
   secondsToVote,
 } from '../../forecast/replicaFacts';
 import { consulCli } from '../../operations/planners/shared/consulCommands';
-import { evidence } from '../../status/checks/check';
 import { joinTargets } from '../../status/consul/joinTargets';
 import { isReadReplica } from '../../status/consul/outsideServers';
 import { missingAccess } from '../../status/consul/serverView';
+import { evidence } from '../../status/evidence';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { patchTemplate } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';

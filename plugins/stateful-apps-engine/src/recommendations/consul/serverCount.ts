@@ -3,8 +3,8 @@ import {
   bootstrapExpectPatch,
   probeCountCommands,
 } from '../../operations/planners/quorum/steps/bootstrapExpect';
-import { evidence } from '../../status/checks/check';
 import { outsideJoins } from '../../status/consul/joinTargets';
+import { evidence } from '../../status/evidence';
 import { AdviceCheck } from '../AdviceCheck';
 import { addArgument, patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';

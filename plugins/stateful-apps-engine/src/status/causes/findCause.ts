@@ -1,8 +1,8 @@
 import { CauseSighting, Evidence, listFirst, NextStep } from '../../common';
-import { evidence } from '../checks/check';
-import { logsCommand, operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
+import { evidence } from '../evidence';
+import { logsCommand, operatorStep } from '../nextStep';
 import { EXPECTED_DURATIONS } from '../thresholds';
 import { identityVolumes, locateData } from '../volumes/dataLocation';
 import { CAUSE_CODES, CauseCode, CAUSES, matchCause } from './CAUSES';

@@ -8,7 +8,7 @@ import {
   PodFacts,
 } from '../../common';
 import { parseLogLine } from '../../logs/logs';
-import { hostOf } from '../consul/addresses';
+import { hostOf } from '../observed/addresses';
 import { matchCause } from './CAUSES';
 
 /** A container log that may reveal why an app is unhealthy. @internal */

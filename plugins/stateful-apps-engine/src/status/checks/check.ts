@@ -1,4 +1,4 @@
-import { Evidence, Verdict, wholeSeconds } from '../../common';
+import { Verdict } from '../../common';
 
 /**
  * One entry in an ordered list of checks. The first check that returns a
@@ -18,23 +18,4 @@ export function firstVerdict<T, V extends Verdict>(
     if (verdict) return verdict;
   }
   return undefined;
-}
-
-export const VALUE_LENGTH = 200;
-
-/** One piece of evidence, with its value truncated. */
-export function evidence(
-  object: string,
-  field: string,
-  value: unknown,
-  at?: string,
-): Evidence {
-  const text = String(value);
-  return {
-    object,
-    field,
-    value:
-      text.length > VALUE_LENGTH ? `${text.slice(0, VALUE_LENGTH - 1)}…` : text,
-    ...(at && { at: wholeSeconds(at) }),
-  };
 }

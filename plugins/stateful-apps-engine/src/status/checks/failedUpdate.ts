@@ -1,12 +1,12 @@
 import { Evidence, shellCommand } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { timeSince } from '../contextQueries';
+import { evidence } from '../evidence';
+import { operatorStep } from '../nextStep';
 import { adviseRecreation } from '../source/adviseRecreation';
 import { THRESHOLDS } from '../thresholds';
-import { AppCheck } from './app/AppCheck';
-import { evidence } from './check';
-import { IdentityCheck } from './identity/IdentityCheck';
-import { operatorStep } from './nextStep';
+import { AppCheck } from './AppCheck';
+import { IdentityCheck } from './IdentityCheck';
 
 interface Blocker {
   slot: IdentitySlot;

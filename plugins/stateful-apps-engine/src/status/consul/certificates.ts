@@ -1,7 +1,7 @@
 import { Evidence, execCommand, NextStep } from '../../common';
-import { evidence } from '../checks/check';
-import { operatorStep } from '../checks/nextStep';
 import { AssessContext } from '../context';
+import { evidence } from '../evidence';
+import { operatorStep } from '../nextStep';
 
 /** The server certificate that expires first. */
 export interface ServerCertificate {

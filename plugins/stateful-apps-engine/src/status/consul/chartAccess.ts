@@ -5,9 +5,9 @@ import {
   RecoveryCheck,
   shellCommand,
 } from '../../common';
-import { accessStep, operatorStep } from '../checks/nextStep';
 import { AssessContext } from '../context';
 import { createContext } from '../createContext';
+import { accessStep, operatorStep } from '../nextStep';
 import { assessConsul } from './assessConsul';
 import {
   bootstrapTokenStep,

@@ -1,6 +1,6 @@
 import { Evidence } from '../../common';
-import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
+import { evidence } from '../evidence';
 import { ConsulFinding } from './assessConsul';
 import { GossipObservation } from './gossip';
 import { RosterEntry } from './RosterEntry';

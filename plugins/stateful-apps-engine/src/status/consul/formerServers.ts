@@ -1,7 +1,7 @@
 import { IdentityIncarnation } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityAt } from '../contextQueries';
-import { matchesNodeName } from './addresses';
+import { matchesNodeName } from '../observed/addresses';
 import { RosterEntry } from './RosterEntry';
 
 /** Whether a server was last seen in the replica's current pod. */

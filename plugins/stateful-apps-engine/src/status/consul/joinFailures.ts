@@ -1,7 +1,7 @@
 import { ConsulProbe, Evidence } from '../../common';
-import { evidence } from '../checks/check';
 import { AssessContext } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
+import { evidence } from '../evidence';
 import { isReady } from '../identityState';
 import { THRESHOLDS } from '../thresholds';
 import { dnsView, resolvesOnceReady } from '../views/identityViews';

@@ -1,5 +1,5 @@
 import { AssessContext, IdentitySlot } from '../context';
-import { observeAgent } from './observeAgent';
+import { observeAgent } from '../observed/observeAgent';
 
 /**
  * What one `retry-join` entry points at.

@@ -1,5 +1,5 @@
 import { AssessContext } from '../context';
-import { hostOf } from './addresses';
+import { hostOf } from '../observed/addresses';
 import { formerIdentity } from './formerServers';
 import { FAILURE_DETECTION_MS, lastEndOf } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';

@@ -1,6 +1,6 @@
 import { ClaimedData, Evidence } from '../../common';
-import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
+import { evidence } from '../evidence';
 import { claimedDirectory, identityVolumes } from '../volumes/dataLocation';
 import { lastSeenWith } from './formerServers';
 import { claimKeepsData, isReachable } from './keepsData';

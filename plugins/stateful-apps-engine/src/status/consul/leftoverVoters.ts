@@ -1,9 +1,9 @@
 import { ordinalOfClaim } from '../../common';
 import { AssessContext } from '../context';
 import { identityAt } from '../contextQueries';
+import { matchesNodeName } from '../observed/addresses';
 import { leftoverClaims } from '../volumes/claimViews';
 import { locateData } from '../volumes/dataLocation';
-import { matchesNodeName } from './addresses';
 import { formerIdentity } from './formerServers';
 import { claimKeepsData } from './keepsData';
 import { RosterEntry } from './RosterEntry';

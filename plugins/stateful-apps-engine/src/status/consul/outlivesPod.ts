@@ -1,6 +1,6 @@
 import { AssessContext, IdentitySlot } from '../context';
+import { advertisedHost } from '../observed/addresses';
 import { THRESHOLDS } from '../thresholds';
-import { advertisedHost } from './addresses';
 import { RosterEntry } from './RosterEntry';
 import { leaderSilence, ServerView } from './serverView';
 

@@ -1,8 +1,8 @@
 import { AssessContext } from '../context';
-import { hostOf } from './addresses';
+import { hostOf } from '../observed/addresses';
+import { observeAgent } from '../observed/observeAgent';
 import { ConsulFinding } from './assessConsul';
 import { formerIdentity } from './formerServers';
-import { observeAgent } from './observeAgent';
 
 /** A server of the same Consul cluster that this StatefulSet does not run. */
 export interface OutsideServer {

@@ -1,7 +1,7 @@
 import { RaftServerFacts } from '../../common';
 import { AssessContext } from '../context';
-import { isAccessDenied } from '../probeAccess';
-import { hostOf } from './addresses';
+import { hostOf } from '../observed/addresses';
+import { isAccessDenied } from './probeAccess';
 import { ServerView } from './serverView';
 
 /** The Raft configuration for the quorum count, and its source. */

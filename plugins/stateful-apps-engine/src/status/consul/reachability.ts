@@ -1,5 +1,5 @@
 import { ProbeError } from '../../common';
-import { isAccessError } from '../probeAccess';
+import { isAccessError } from './probeAccess';
 import { countQuorum } from './quorum';
 import { entriesBehind, trailingLogs } from './replication';
 import { RosterEntry } from './RosterEntry';

@@ -1,9 +1,9 @@
 import { ClaimFacts, hasTrait, RecordedServer } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive } from '../contextQueries';
+import { matchesNodeName } from '../observed/addresses';
 import { locateData } from '../volumes/dataLocation';
 import { startedEmpty } from '../volumes/lostData';
-import { matchesNodeName } from './addresses';
 import { lastSeenWith } from './formerServers';
 
 /** A recorded Raft peer that a replica ran. */

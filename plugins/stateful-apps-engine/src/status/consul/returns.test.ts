@@ -2,7 +2,7 @@ import { loadFixture } from '../../__fixtures__';
 import { AppInputs, AppView, ConsulProbe } from '../../common';
 import { assessApp } from '../assessApp';
 import { nextHistory } from '../history/history';
-import { nextRaftRecord } from './history/nextRaftRecord';
+import { nextRaftRecord } from '../records/nextRaftRecord';
 
 /** An app that is assessed repeatedly, with its history. */
 class Watched {

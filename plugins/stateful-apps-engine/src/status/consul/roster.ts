@@ -1,6 +1,6 @@
 import { ConsulMemberFacts, RaftServerFacts } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
-import { advertisedHost, hostOf, matchesNodeName } from './addresses';
+import { advertisedHost, hostOf, matchesNodeName } from '../observed/addresses';
 import { wasSeenIn } from './formerServers';
 import { AgreedGossip, agreedGossip } from './gossip';
 import { keepsRaftData } from './keepsData';

@@ -1,14 +1,19 @@
 import { IdentityView, RaftRecord } from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
-import { hasRaftLog } from '../volumes/deletionCost';
 import { formerIdentity } from './formerServers';
-import { hasDivergedLog } from './history/raftMarks';
 import { QuorumFinding } from './quorum';
+import { hasDivergedLog } from './raftMarks';
 import { hasStartedOver } from './recordedServers';
 import { RosterEntry } from './RosterEntry';
 import { ServerStatus } from './serverStatus';
-import { hasHiddenLog, isEmpty, logEndOf, ServerView } from './serverView';
+import {
+  hasHiddenLog,
+  hasRaftLog,
+  isEmpty,
+  logEndOf,
+  ServerView,
+} from './serverView';
 import { hasProbablyLostData } from './tokenRejection';
 
 /** Whether a log may not continue the recorded one. A new cluster has a log before its election reveals the loss. */

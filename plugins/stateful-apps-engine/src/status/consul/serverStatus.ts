@@ -6,8 +6,8 @@ import {
   serverContainer,
   timeSince,
 } from '../contextQueries';
+import { advertisedHost, hostOf } from '../observed/addresses';
 import { THRESHOLDS } from '../thresholds';
-import { advertisedHost, hostOf } from './addresses';
 import { formerIdentity } from './formerServers';
 import { keepsRaftData } from './keepsData';
 import { leftoverData } from './leftData';

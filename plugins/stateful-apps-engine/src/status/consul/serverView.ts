@@ -6,8 +6,8 @@ import {
 import { CONSUL_ENDPOINTS } from '../../probe/consul/CONSUL_ENDPOINTS';
 import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
-import { notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
+import { notProbedReason } from './probeAccess';
 import { explainRejection, rejectsToken } from './tokenRejection';
 
 /** A server's recent probe result about itself and the other servers. */
@@ -167,4 +167,9 @@ export function logEndOf({ probe: { raft } }: ServerView): {
     lastTerm: raft?.lastLogTerm ?? 0,
     lastIndex: raft?.lastLogIndex ?? 0,
   };
+}
+
+/** Behind ACLs a server reports only its peers, and an empty server has none. */
+export function hasRaftLog({ raft, peers }: ConsulProbe): boolean {
+  return (raft?.lastLogIndex ?? peers?.length ?? 0) > 0;
 }

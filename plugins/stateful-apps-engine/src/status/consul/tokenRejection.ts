@@ -2,7 +2,7 @@ import { ConsulProbe, hasTrait, MemberProbe, memoize } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { EXPECTED_DURATIONS } from '../thresholds';
-import { idOfNewServers } from './history/clusterId';
+import { idOfNewServers } from './clusterId';
 import { dataClaimOf, hasStartedOver, recordsOf } from './recordedServers';
 
 /**

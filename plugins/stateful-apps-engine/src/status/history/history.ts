@@ -9,10 +9,10 @@ import {
   PodFacts,
 } from '../../common';
 import { completeSet } from '../completeSet';
-import { observeAgent } from '../consul/observeAgent';
 import { buildSlots } from '../createContext';
 import { isReady, wasReady } from '../identityState';
-import { mergeMemory, readMemory } from '../members/memberMemory';
+import { mergeMemory, readMemory } from '../observed/memberMemory';
+import { observeAgent } from '../observed/observeAgent';
 import { claimedDirectory } from '../volumes/dataLocation';
 
 /** Only a server with a leader knows the current voters. */

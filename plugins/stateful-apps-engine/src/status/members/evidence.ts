@@ -1,5 +1,5 @@
 import { Evidence } from '../../common';
-import { evidence } from '../checks/check';
+import { evidence } from '../evidence';
 import { MemberState } from './memberStates';
 
 /** Limit on the members in an app's evidence; the replicas carry the rest. */

@@ -1,9 +1,5 @@
-import { listNames, MajorityLoss, wholeSeconds } from '../../common';
+import { MajorityLoss } from '../../common';
 import { isLossAccepted } from '../acceptedLoss';
-import { AppCheck } from '../checks/app/AppCheck';
-import { evidence } from '../checks/check';
-import { operatorStep } from '../checks/nextStep';
-import { acceptLossCommand } from '../consul/checks/recreated';
 import { AssessContext } from '../context';
 import { MembersFinding } from './assessMembers';
 
@@ -16,7 +12,7 @@ export function majorityLoss({
 }
 
 /** Whether the emptied members can only follow a survivor. */
-function followsSurvivor(
+export function followsSurvivor(
   lost: MajorityLoss,
   members?: MembersFinding,
 ): boolean {
@@ -43,45 +39,3 @@ export function hasResynced(
     )
   );
 }
-
-/** The members can report a healthy cluster although they hold different data. */
-export const checkMajorityEmptied: AppCheck = {
-  modes: ['MajorityEmptied'],
-  check({ context, members }) {
-    const lost = majorityLoss(context);
-    if (!lost) return undefined;
-    const { set } = context;
-    const nameOf = (ordinal: number) => `${set.name}-${ordinal}`;
-    const emptied = listNames(lost.emptied.map(nameOf));
-    const survivors = listNames(lost.survivors.map(it => nameOf(it.ordinal)));
-    const [found, save] =
-      lost.survivors.length > 0
-        ? [
-            `The members may differ. The old data is on ${survivors}.`,
-            `Save the data of ${survivors} before anything replaces it. Then restore all members from that copy or a backup.`,
-          ]
-        : [
-            'No member is known to have the old data.',
-            'Restore all members from a backup.',
-          ];
-    return {
-      state: 'needs-person',
-      reason: 'MajorityEmptied',
-      since: wholeSeconds(lost.at),
-      sentence: `The data of ${emptied} was lost, so no majority kept it. ${found}`,
-      next: followsSurvivor(lost, members)
-        ? operatorStep(
-            `Keep the data of ${survivors}, and get every member running. The emptied members then copy that data, and this status ends.`,
-          )
-        : operatorStep(
-            `${save} After the restore, or to continue without one, accept the loss with this command.`,
-            acceptLossCommand(set),
-          ),
-      evidence: lost.emptied
-        .slice(0, 5)
-        .map(ordinal =>
-          evidence(`Pod/${nameOf(ordinal)}`, 'data volume', 'emptied', lost.at),
-        ),
-    };
-  },
-};

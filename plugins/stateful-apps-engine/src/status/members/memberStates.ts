@@ -5,10 +5,10 @@ import {
   ProviderProbe,
   wholeSeconds,
 } from '../../common';
+import { isAccessError, notProbedReason } from '../consul/probeAccess';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive, serverContainer, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
-import { isAccessError, notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
 
 /** What is known of the member in one replica. */

@@ -1,6 +1,6 @@
 import { Evidence, NodeFacts, PodFacts } from '../../common';
-import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
+import { evidence } from '../evidence';
 import { tolerates } from './placement';
 
 const KARPENTER = 'Karpenter';

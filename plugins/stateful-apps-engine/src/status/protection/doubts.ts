@@ -1,8 +1,8 @@
 import { ANNOTATION_DATA_VOLUMES } from '../../common';
 import { AssessContext } from '../context';
+import { appearsToReplicate, dataVolumes } from '../losses/copies';
 import { assessMembers } from '../members/assessMembers';
 import { dataWithFewCopies, nameData } from '../members/memberData';
-import { appearsToReplicate, dataVolumes } from '../volumes/copies';
 import { identityVolumes, isWithin, locateData } from '../volumes/dataLocation';
 import { Copy } from './Copy';
 import { appData } from './snapshotEvidence';

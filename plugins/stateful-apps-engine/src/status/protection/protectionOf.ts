@@ -9,10 +9,9 @@ import {
   ProtectionSchedule,
   RestoreTrial,
 } from '../../common';
-import { hasLostData } from '../checks/app/volumeLost';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
-import { findLosses } from '../volumes/findLosses';
+import { findLosses } from '../losses/findLosses';
 import {
   snapshotClassFor,
   usableSnapshots,
@@ -24,6 +23,7 @@ import { currentCopies } from './currentCopies';
 import { describeRetention } from './describeRetention';
 import { whyNotOnClaims } from './doubts';
 import { judgeCopies } from './judgeCopies';
+import { hasLostData } from './openLoss';
 import { appData, declaredTool, NO_SNAPSHOT_CRDS } from './snapshotEvidence';
 import { findGap, toolReports, toolStatuses } from './tools/toolReports';
 import { veleroCopyTimes } from './tools/velero';

@@ -12,7 +12,7 @@ import {
   dataClaims,
   dataVolumes,
   slotsWithData,
-} from '../volumes/copies';
+} from '../losses/copies';
 import { usableSnapshots } from '../volumes/snapshots';
 
 /** Unlike other causes of unreadable snapshots, this one shows that there are none. @internal */

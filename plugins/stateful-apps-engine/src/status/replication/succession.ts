@@ -1,11 +1,11 @@
 import { AssessContext, IdentitySlot } from '../context';
-import { describeMember, replicaFix } from './checks';
 import {
   assessPatroni,
   patronictl,
   PatroniMember,
   REPORT_LAG_MS,
 } from './patroni';
+import { describeMember, replicaFix } from './patroniAdvice';
 
 /** The replicas that Patroni could promote without a loss. */
 export function successorsOf(

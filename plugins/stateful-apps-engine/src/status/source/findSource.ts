@@ -10,7 +10,7 @@ import {
   StatefulSetFacts,
   suggestsArgo,
 } from '../../common';
-import { evidence } from '../checks/check';
+import { evidence } from '../evidence';
 
 const HELM_RELEASE = 'meta.helm.sh/release-name';
 const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';

@@ -6,9 +6,9 @@ import {
   SNAPSHOT_KEYS,
 } from '../../common';
 import { AssessContext } from '../context';
+import { pinnedNodes } from '../nodeAffinity';
 import { explainClaim } from './explainClaim';
 import { explainResize } from './explainResize';
-import { pinnedNodes } from './nodeAffinity';
 import { restoreMarkOf } from './restores';
 
 export function claimView(

@@ -5,9 +5,9 @@ import {
   StatefulSetFacts,
   VolumeMountFacts,
 } from '../../common';
-import { observeAgent } from '../consul/observeAgent';
 import { AssessContext, IdentitySlot } from '../context';
-import { recallMemory } from '../members/memberMemory';
+import { recallMemory } from '../observed/memberMemory';
+import { observeAgent } from '../observed/observeAgent';
 
 function withSlash(path: string): string {
   return path.endsWith('/') ? path : `${path}/`;

@@ -7,9 +7,9 @@ import {
   VolumeView,
   wholeSeconds,
 } from '../../common';
-import { evidence } from '../checks/check';
-import { operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';
+import { evidence } from '../evidence';
+import { operatorStep } from '../nextStep';
 import { explainResize } from './explainResize';
 import { availableBytesOf, isOutdated, isOutOfInodes, usageOf } from './usage';
 

@@ -7,10 +7,10 @@ import {
   shellCommand,
   sizeText,
 } from '../../common';
-import { evidence } from '../checks/check';
-import { nextStep, operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';
 import { seenSince, timeSince } from '../contextQueries';
+import { evidence } from '../evidence';
+import { nextStep, operatorStep } from '../nextStep';
 import { THRESHOLDS } from '../thresholds';
 
 /** An unfinished resize of a PVC. */

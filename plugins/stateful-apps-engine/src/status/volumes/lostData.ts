@@ -10,8 +10,8 @@ import {
 } from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
+import { pinnedNodes } from '../nodeAffinity';
 import { appearsToVote } from '../workload';
-import { pinnedNodes } from './nodeAffinity';
 import { currentSnapshots } from './snapshots';
 
 /** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. */

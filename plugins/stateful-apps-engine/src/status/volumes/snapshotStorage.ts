@@ -8,7 +8,7 @@ import {
   VolumeSnapshotFacts,
 } from '../../common';
 import { AssessContext } from '../context';
-import { isPinnedToHost, pinnedNodes } from './nodeAffinity';
+import { isPinnedToHost, pinnedNodes } from '../nodeAffinity';
 
 export type Survives = Record<LossKind, SurvivingCopy>;
 

@@ -9,7 +9,7 @@ import {
 } from '../../common';
 import { AssessContext } from '../context';
 import { hasData, isLive, unknownReason } from '../contextQueries';
-import { isPinnedToHost, pinnedNodes } from './nodeAffinity';
+import { isPinnedToHost, pinnedNodes } from '../nodeAffinity';
 
 /** Sources that store data on the node. */
 const ON_NODE = new Set(['local', 'hostPath']);

@@ -1,5 +1,5 @@
 import { cleanText, EventFacts, Evidence } from '../../common';
-import { evidence, VALUE_LENGTH } from '../checks/check';
+import { evidence, VALUE_LENGTH } from '../evidence';
 
 /** When an event was last reported, in milliseconds. */
 export function lastSeen({ lastTimestamp = '' }: EventFacts): number {

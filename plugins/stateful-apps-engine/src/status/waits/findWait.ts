@@ -1,6 +1,6 @@
 import { AppInputs, ClaimFacts, EventFacts, PodFacts } from '../../common';
+import { isPinnedToHost } from '../nodeAffinity';
 import { THRESHOLDS } from '../thresholds';
-import { isPinnedToHost } from '../volumes/nodeAffinity';
 import { firstSeen, lastSeen, newest } from './events';
 import { isLasting, Wait, WAITS } from './WAITS';
 

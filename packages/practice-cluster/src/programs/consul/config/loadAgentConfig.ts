@@ -1,8 +1,8 @@
 import { ContainerFiles } from '../../ContainerFiles';
 import { AgentConfig } from '../AgentConfig';
-import { loadTls } from '../tls/loadTls';
 import { AgentConfigError } from './AgentConfigError';
 import { AgentFlags } from './AgentFlags';
+import { loadTls } from './loadTls';
 import { mergeConfig } from './mergeConfig';
 import { parseConfig } from './parseConfig';
 import { readConfigFiles } from './readConfigFiles';

@@ -1,4 +1,4 @@
-import { MsgpackReader } from '../snapshot/msgpack';
+import { MsgpackReader } from '../msgpack';
 import {
   accessorOf,
   MANAGEMENT_POLICY_ID,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { CONSUL_VERSION } from '../consulVersion';
-import { encodeMsgpack } from '../snapshot/msgpack';
+import { encodeMsgpack } from '../msgpack';
 import { StateData } from './StateData';
 
 /** Consul's type bytes of the records that are simulated. */

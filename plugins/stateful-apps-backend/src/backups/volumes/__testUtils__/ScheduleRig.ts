@@ -21,8 +21,8 @@ import { BackupRuns } from '../../runs/BackupRuns';
 import { BackupStates } from '../../runs/BackupStates';
 import { BackupStatuses } from '../../runs/BackupStatuses';
 import { readBackupSettings } from '../../settings';
+import { readSnapshotSettings } from '../../snapshotSettings';
 import { createRunParts, startSchedules } from '../../startSchedules';
-import { readSnapshotSettings } from '../settings';
 import { SimulatedApp } from './SimulatedApp';
 
 export const MINUTE = 60_000;

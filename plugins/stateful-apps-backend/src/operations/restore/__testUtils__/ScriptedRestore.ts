@@ -6,7 +6,7 @@ import {
   TestRecord,
 } from '../../../__testUtils__/snapshots';
 import { inspectSnapshot } from '../../../backups/snapshot/inspectSnapshot';
-import { performAction } from '../../actions/perform';
+import { performAction } from '../../execute/perform';
 import { presentRun } from '../../journal/restricted';
 
 /**

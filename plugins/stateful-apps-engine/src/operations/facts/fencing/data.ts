@@ -1,9 +1,9 @@
 import { ClaimFacts, shellCommand } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { keepsRaftData } from '../../../status/consul/keepsData';
 import { leftoverData } from '../../../status/consul/leftData';
 import { ServerView } from '../../../status/consul/serverView';
 import { AssessContext, IdentitySlot } from '../../../status/context';
+import { evidence } from '../../../status/evidence';
 import { Fence, PodTermination } from '../RepairFacts';
 import { dataVolumeOf, isEmptyServer } from '../serverState';
 

@@ -13,7 +13,7 @@ import {
   withoutServer,
   withProbe,
 } from '../../__testUtils__/quorumLostInputs';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 describe('fenceOf', () => {
   const inputs = quorumLostInputs();

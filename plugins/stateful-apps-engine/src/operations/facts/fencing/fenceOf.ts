@@ -1,10 +1,10 @@
 import { RECOVERY_GUIDE_URL, shellCommand } from '../../../common';
-import { evidence } from '../../../status/checks/check';
-import { matchesNodeName } from '../../../status/consul/addresses';
 import { wasSeenIn } from '../../../status/consul/formerServers';
 import { ServerView } from '../../../status/consul/serverView';
 import { AssessContext, IdentitySlot } from '../../../status/context';
 import { identityAt } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
+import { matchesNodeName } from '../../../status/observed/addresses';
 import { podTerminationsOf } from '../knownServers';
 import { Fence, KnownServer, PodTermination } from '../RepairFacts';
 import { isOnLostNode } from '../serverState';

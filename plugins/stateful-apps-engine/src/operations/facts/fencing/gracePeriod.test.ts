@@ -6,7 +6,7 @@ import {
   onEmptyDir,
   quorumLostInputs,
 } from '../../__testUtils__/quorumLostInputs';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 /** Observed 150 s after the loss. The template's grace period is 10 s. */
 const inputs = onEmptyDir(quorumLostInputs());

@@ -4,7 +4,7 @@ import {
   onEmptyDir,
   quorumLostInputs,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 it('recognizes empty servers behind ACLs by their peers', () => {
   const inputs = [1, 2].reduce(hideServer, onEmptyDir(quorumLostInputs()));

@@ -1,6 +1,6 @@
 import { Evidence, GuardResult, UnconfirmedHost } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { AssessContext } from '../../../status/context';
+import { evidence } from '../../../status/evidence';
 import { outageOf } from '../../../status/hostsOff';
 import { hostOffCommand, hostOffEvidence } from '../confirmations';
 

@@ -6,7 +6,7 @@ import {
   onEmptyDir,
   quorumLostInputs,
 } from '../../__testUtils__/quorumLostInputs';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { nodesToHear } from '../gatherRepairFacts';
 
 const inputs = onEmptyDir(quorumLostInputs());

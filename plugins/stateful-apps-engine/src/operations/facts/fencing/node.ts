@@ -1,11 +1,11 @@
 import { NodeFacts, shellCommand } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { AssessContext } from '../../../status/context';
 import {
   isLive,
   timeSince,
   unknownReason,
 } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
 import { Fence, PodTermination } from '../RepairFacts';
 import { findLostHost } from './lostHosts';
 

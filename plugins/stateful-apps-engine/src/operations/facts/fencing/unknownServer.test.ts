@@ -7,7 +7,7 @@ import {
   withoutServer,
   withProbe,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { gatherRepairFacts } from '../gatherRepairFacts';
 
 const inputs = onEmptyDir(quorumLostInputs());

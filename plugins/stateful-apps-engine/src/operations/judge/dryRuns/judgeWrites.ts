@@ -14,7 +14,7 @@ import {
   RepairRisk,
   shellCommand,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
+import { evidence } from '../../../status/evidence';
 import {
   describeWrite,
   DryRuns,

@@ -1,5 +1,5 @@
 import { execCommand, GuardResult } from '../../../common';
-import { evidence } from '../../../status/checks/check';
+import { evidence } from '../../../status/evidence';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';
 import { nobodyElseActsGuard } from './nobodyElseActs';
 

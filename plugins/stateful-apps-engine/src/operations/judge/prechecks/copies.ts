@@ -1,13 +1,13 @@
 import { execCommand, GuardResult } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import {
   canTransferLeadership,
   transferUnsupportedReason,
 } from '../../../status/consul/leadershipTransfer';
 import { IdentitySlot } from '../../../status/context';
 import { isLive } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
+import { terminatingClaimsOf } from '../../../status/losses/deletionCost';
 import { identityVolumes } from '../../../status/volumes/dataLocation';
-import { terminatingClaimsOf } from '../../../status/volumes/deletionCost';
 import {
   failedGuard,
   OperationCase,

@@ -4,12 +4,12 @@ import {
   listNames,
   shellCommand,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { AssessContext } from '../../../status/context';
 import { isLive, unknownReason } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
+import { terminatingClaimsOf } from '../../../status/losses/deletionCost';
+import { pinnedNodes } from '../../../status/nodeAffinity';
 import { identityVolumes } from '../../../status/volumes/dataLocation';
-import { terminatingClaimsOf } from '../../../status/volumes/deletionCost';
-import { pinnedNodes } from '../../../status/volumes/nodeAffinity';
 import { Finding, JudgedApp, Round } from '../Round';
 
 function refuse(

@@ -7,9 +7,9 @@ import {
   RepairStep,
   shellCommand,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { IdentitySlot } from '../../../status/context';
 import { isLive, unknownReason } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
 import { isReady } from '../../../status/identityState';
 import { assessPatroni, patronictl } from '../../../status/replication/patroni';
 import { whyRoleIsProtected } from '../../../status/replication/roles';

@@ -5,7 +5,7 @@ import {
   refusalOf,
 } from '../../../__testUtils__/chartApp';
 import { breakRollout, readyFor } from '../../../__testUtils__/rollouts';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { judgeRerun } from '../judgeRerun';
 
 const RESTART = { repair: 'restart' };

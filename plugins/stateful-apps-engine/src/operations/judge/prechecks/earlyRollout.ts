@@ -1,6 +1,6 @@
 import { GuardResult, wholeSeconds } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { AssessContext, IdentitySlot } from '../../../status/context';
+import { evidence } from '../../../status/evidence';
 import { isReady } from '../../../status/identityState';
 import {
   describeReplacedTogether,

@@ -1,5 +1,5 @@
 import { listNames, RepairRisk } from '../../../common';
-import { evidence } from '../../../status/checks/check';
+import { evidence } from '../../../status/evidence';
 import { locateData } from '../../../status/volumes/dataLocation';
 import { JudgedApp, Round } from '../Round';
 import { joiningEmpty } from './joinBlockers';

@@ -1,6 +1,5 @@
 import { shellCommand } from '../../../common';
 import { leavesGracefully } from '../../../forecast/replicaFacts';
-import { evidence } from '../../../status/checks/check';
 import {
   knownCertificate,
   renewalStep,
@@ -11,9 +10,10 @@ import {
   joinTargets,
 } from '../../../status/consul/joinTargets';
 import { keepsRaftData } from '../../../status/consul/keepsData';
-import { observeAgent } from '../../../status/consul/observeAgent';
 import { AssessContext, IdentitySlot } from '../../../status/context';
 import { identityAt, isLive } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
+import { observeAgent } from '../../../status/observed/observeAgent';
 import {
   claimedDirectory,
   identityVolumes,

@@ -11,8 +11,8 @@ import {
   ForecastCase,
 } from '../../../forecast/ForecastCase';
 import { whatIsChecked } from '../../../status/checked';
-import { evidence } from '../../../status/checks/check';
 import { isLive } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
 import { problemsWith } from '../../../status/members/memberData';
 import { admits } from '../../../status/placement/placement';
 import { isDataInferred } from '../../../status/volumes/volumeViews';

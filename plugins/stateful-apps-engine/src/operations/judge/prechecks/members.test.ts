@@ -7,8 +7,8 @@ import { AppInputs, ForecastQuestion, RepairRequest } from '../../../common';
 import { drainOrder } from '../../../forecast/drainOrder';
 import { forecast } from '../../../forecast/forecast';
 import { approvedRun } from '../../__testUtils__/approvedRun';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
+import { nextMove } from '../../run/nextMove';
 
 const RESTART: RepairRequest = { repair: 'restart' };
 const scale = (replicas: number) => ({ repair: 'scale', replicas }) as const;

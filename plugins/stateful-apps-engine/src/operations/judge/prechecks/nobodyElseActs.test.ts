@@ -5,7 +5,7 @@ import {
   quorumLostInputs,
   withoutServer,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const LATER = 'consul-later';
 const KUBECTL = 'kubectl -n common-fixtures';

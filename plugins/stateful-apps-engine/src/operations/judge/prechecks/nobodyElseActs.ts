@@ -7,10 +7,10 @@ import {
   shellCommand,
   StatefulSetFacts,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { keepsRaftData } from '../../../status/consul/keepsData';
 import { AssessContext, IdentitySlot } from '../../../status/context';
 import { serverContainer } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
 import { isGenerationObserved } from '../../../status/identityState';
 import {
   partitionCommand,

@@ -5,7 +5,7 @@ import {
 } from '../../../__testUtils__/chartApp';
 import { createContext } from '../../../status/createContext';
 import { budgets, managedApp } from '../../__testUtils__/managedApp';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { budgetCheck, recountBudget } from './overlappingBudgets';
 
 const ONE = { maxUnavailable: '1' };

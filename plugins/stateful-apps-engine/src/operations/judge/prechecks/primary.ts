@@ -1,13 +1,13 @@
 import { GuardResult } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { isReady } from '../../../status/identityState';
+import { replicationEvidence } from '../../../status/replication/description';
+import { assessPatroni, patronictl } from '../../../status/replication/patroni';
 import {
   describeMember,
   memberEvidence,
   primaryFix,
-} from '../../../status/replication/checks';
-import { replicationEvidence } from '../../../status/replication/description';
-import { assessPatroni, patronictl } from '../../../status/replication/patroni';
+} from '../../../status/replication/patroniAdvice';
 import {
   describeLostServices,
   roleOf,

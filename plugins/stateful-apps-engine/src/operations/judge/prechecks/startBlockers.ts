@@ -7,9 +7,9 @@ import {
   shellCommand,
   StatefulSetFacts,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { AssessContext } from '../../../status/context';
 import { isLive, timeSince } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
 import { isReady } from '../../../status/identityState';
 import { getsNewestTemplate } from '../../../status/rollout/replacement';
 import { identityVolumes } from '../../../status/volumes/dataLocation';

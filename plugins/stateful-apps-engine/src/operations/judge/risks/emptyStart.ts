@@ -1,6 +1,6 @@
 import { listFirst, setNameOf } from '../../../common';
+import { dataClaims } from '../../../status/losses/copies';
 import { mayReplicate } from '../../../status/replication/description';
-import { dataClaims } from '../../../status/volumes/copies';
 import { knownRestores } from '../../../status/volumes/restores';
 import {
   currentSnapshots,

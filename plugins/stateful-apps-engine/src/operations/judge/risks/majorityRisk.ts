@@ -1,11 +1,11 @@
 import { majorityOf, StatefulSetFacts } from '../../../common';
 import { joinNames } from '../../../forecast/wording';
 import { orderedStartWarning } from '../../../status/checks/identity/orderedStart';
+import { dataClaims, describeApp } from '../../../status/losses/copies';
 import { replicationEvidence } from '../../../status/replication/description';
 import { assessPatroni } from '../../../status/replication/patroni';
 import { whyNoSharedMajority } from '../../../status/replication/siblings';
 import { updatesAtOnce } from '../../../status/rollout/rollout';
-import { dataClaims, describeApp } from '../../../status/volumes/copies';
 import {
   apparentQuorum,
   isDataOpaque,

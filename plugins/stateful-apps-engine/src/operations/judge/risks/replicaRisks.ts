@@ -7,6 +7,7 @@ import {
 import { joinNames } from '../../../forecast/wording';
 import { IdentitySlot } from '../../../status/context';
 import { identityAt } from '../../../status/contextQueries';
+import { dataClaims } from '../../../status/losses/copies';
 import { majorityLoss } from '../../../status/members/majorityLoss';
 import {
   losesMemory,
@@ -14,7 +15,6 @@ import {
 } from '../../../status/replication/description';
 import { assessPatroni } from '../../../status/replication/patroni';
 import { withPrecautions } from '../../../status/source/adviseRecreation';
-import { dataClaims } from '../../../status/volumes/copies';
 import { isDataOpaque, isStated } from '../../../status/workload';
 import { OperationCase } from '../../facts/OperationCase';
 import { RiskFinding } from '../riskRules';

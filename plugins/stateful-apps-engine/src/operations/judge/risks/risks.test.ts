@@ -11,9 +11,9 @@ import {
 } from '../../../__testUtils__/chartApp';
 import { forecast } from '../../../forecast/forecast';
 import { approvedRun } from '../../__testUtils__';
-import { nextMove } from '../../nextMove';
 import { whyNoConsent } from '../../plan/consent';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
+import { nextMove } from '../../run/nextMove';
 
 const RESTART = { repair: 'restart' };
 const scale = replicas => ({ repair: 'scale', replicas });

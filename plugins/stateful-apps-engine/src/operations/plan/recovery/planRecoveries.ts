@@ -28,7 +28,7 @@ import {
   UndersizedClaim,
 } from '../../planners/shared/claimSizes';
 import { planRestoreVolumes } from '../../planners/snapshots/restoreVolumes';
-import { planStrategy } from '../../planRepair';
+import { planStrategy } from '../planRepair';
 
 /** The plan that a recovery would have after a loss that has not happened. */
 export interface RecoveryPlan {

@@ -10,16 +10,18 @@ import {
   RepairRun,
   stepOf,
 } from '../../../common';
-import { isLossAccepted } from '../../../status/acceptedLoss';
+import {
+  acceptLossCommand,
+  isLossAccepted,
+} from '../../../status/acceptedLoss';
 import { Assessment } from '../../../status/assessApp';
-import { evidence } from '../../../status/checks/check';
-import { acceptLossCommand } from '../../../status/consul/checks/recreated';
+import { evidence } from '../../../status/evidence';
 import { consulImage } from '../../judge/risks/downgrade';
 import { isRecovery, isUnrestored } from '../../steps/progress';
 import { patchCommand, selectorPatch } from '../../steps/writes/requests';
 import { hasLeftPartition } from '../../steps/writes/setChanges';
-import { awaitsHandBack } from '../shared/storageSteps';
 import { isPartial } from '../restore/restoreSteps';
+import { awaitsHandBack } from '../shared/storageSteps';
 
 /** A change that a run left behind, and the way to finish or revert it. */
 export type Leftover = Required<

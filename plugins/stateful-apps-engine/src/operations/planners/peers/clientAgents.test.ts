@@ -1,5 +1,5 @@
 import { possibleClients } from '../../../status/__testUtils__/possibleClients';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 describe('clients of a cluster that runs elsewhere', () => {
   it('are not repaired as servers', () => {

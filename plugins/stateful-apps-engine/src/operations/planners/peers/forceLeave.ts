@@ -1,4 +1,4 @@
-import { evidence } from '../../../status/checks/check';
+import { evidence } from '../../../status/evidence';
 import { leaveCommand } from '../../facts/commands';
 import {
   failedGuard,

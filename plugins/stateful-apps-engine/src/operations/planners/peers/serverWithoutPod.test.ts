@@ -1,7 +1,7 @@
 import { RepairGuard } from '../../../common';
 import { replacePods } from '../../../status/__testUtils__/replacePods';
 import { OperationRequest } from '../../plan/planOperation';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const inputs = replacePods([1], 120);
 const [{ from }] = inputs.history;

@@ -1,6 +1,6 @@
 import { FixtureName, loadFixture } from '../../../__fixtures__';
 import { OperationRequest } from '../../plan/planOperation';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 function planOn(
   build: string | undefined,

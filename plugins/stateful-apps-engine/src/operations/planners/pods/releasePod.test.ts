@@ -1,7 +1,7 @@
 import { loadFixture } from '../../../__fixtures__';
 import { annotatedBy } from '../../../__testUtils__/annotatedBy';
 import { AppInputs } from '../../../common';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const lost = loadFixture('node-lost-terminating');
 

@@ -1,3 +1,4 @@
+import { loadFixture } from '../../../__fixtures__';
 import {
   makeUnready,
   NO_PROBE,
@@ -10,8 +11,7 @@ import {
   confirmPause,
   managedApp,
 } from '../../__testUtils__/managedApp';
-import { loadFixture } from '../../../__fixtures__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const restart = app => planRepair(app, { repair: 'restart' });
 const turnsOf = plan =>

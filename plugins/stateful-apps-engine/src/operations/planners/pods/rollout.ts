@@ -5,8 +5,8 @@ import {
   RepairStep,
   shellCommand,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { isLive, unknownReason } from '../../../status/contextQueries';
+import { evidence } from '../../../status/evidence';
 import { isReady } from '../../../status/identityState';
 import { assessPatroni } from '../../../status/replication/patroni';
 import { WAITS } from '../../../status/waits/WAITS';

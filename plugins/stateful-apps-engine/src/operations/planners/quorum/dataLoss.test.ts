@@ -5,7 +5,7 @@ import {
   quorumLostInputs,
   withProbe,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const inputs = quorumLostInputs();
 

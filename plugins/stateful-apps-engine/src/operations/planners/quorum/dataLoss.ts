@@ -5,8 +5,8 @@ import {
   RepairStep,
   wholeSeconds,
 } from '../../../common';
-import { totalLossOf } from '../../../status/consul/history/losses';
-import { isAhead } from '../../../status/consul/history/raftMarks';
+import { isAhead } from '../../../status/consul/raftMarks';
+import { totalLossOf } from '../../../status/records/losses';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { blockableServices, openServices } from './steps/clients';
 

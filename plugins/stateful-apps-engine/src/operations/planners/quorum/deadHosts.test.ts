@@ -5,8 +5,7 @@ import {
   RepairRun,
 } from '../../../common';
 import { assessApp, assessWithClock } from '../../../status/assessApp';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { passTime } from '../../run/modelChecker/__testUtils__/events';
 import {
   JUST_NOW,
@@ -14,6 +13,7 @@ import {
   observe,
 } from '../../run/modelChecker/__testUtils__/observe';
 import { deadHosts } from '../../run/modelChecker/__testUtils__/situations';
+import { nextMove } from '../../run/nextMove';
 import { withOperation } from '../../status/withOperation';
 
 /** The hosts of consul-1 and consul-2 are off, with their node-local volumes. */

@@ -9,7 +9,7 @@ import {
   quorumLostInputs,
   withProbe,
 } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 /** The Raft addresses of the lost servers. */
 const HOSTS = { 1: '10.244.2.9', 2: '10.244.1.10' } as const;

@@ -1,4 +1,4 @@
-import { unreachableServers } from '../../../status/consul/checks/quorumConfirmation';
+import { unreachableServers } from '../../../status/checks/consul/quorumConfirmation';
 import { outsideJoins } from '../../../status/consul/joinTargets';
 import { gatherRepairFacts } from '../../facts/gatherRepairFacts';
 import {

@@ -1,7 +1,7 @@
 import { AppInputs, PersistentVolumeFacts } from '../../../common';
 import { assessApp } from '../../../status/assessApp';
 import { onClaims, quorumLostInputs, withoutServer } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const KUBECTL = 'kubectl -n common-fixtures';
 

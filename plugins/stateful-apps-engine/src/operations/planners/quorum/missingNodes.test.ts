@@ -1,6 +1,6 @@
 import { AppInputs } from '../../../common';
 import { quorumLostInputs } from '../../__testUtils__';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 /** The lost servers of a rebuild have no pods, and only this many nodes take pods. */
 function withNodes(count: number, required = true): AppInputs {

@@ -3,7 +3,7 @@ import {
   onEmptyDir,
   quorumLostInputs,
 } from '../../__testUtils__/quorumLostInputs';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const after = seconds =>
   new Date(Date.parse(LOST_AT) + seconds * 1000).toISOString();

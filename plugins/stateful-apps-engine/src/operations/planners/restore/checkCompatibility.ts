@@ -1,5 +1,5 @@
 import { GuardResult, RepairPlan } from '../../../common';
-import { evidence } from '../../../status/checks/check';
+import { evidence } from '../../../status/evidence';
 
 type Backup = NonNullable<RepairPlan['backup']>;
 

@@ -6,8 +6,8 @@ import {
   RestoreRequest,
 } from '../../../common';
 import { approvedRun, quorumLostInputs, withProbe } from '../../__testUtils__';
-import { nextMove } from '../../nextMove';
 import { whyNoConsent } from '../../plan/consent';
+import { nextMove } from '../../run/nextMove';
 import { planRestore } from './planRestore';
 
 const healthy = loadFixture('consul-healthy');

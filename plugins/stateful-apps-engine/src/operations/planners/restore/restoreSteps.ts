@@ -7,7 +7,7 @@ import {
   serverPath,
   serverRequestCommand,
 } from '../../../common';
-import { acceptLossCommand } from '../../../status/consul/checks/recreated';
+import { acceptLossCommand } from '../../../status/acceptedLoss';
 import { AssessContext } from '../../../status/context';
 import { usesAcls } from '../../steps/aclPermissions';
 import {

@@ -2,7 +2,7 @@ import { loadFixture } from '../../../__fixtures__';
 import { annotated, chartApp } from '../../../__testUtils__/chartApp';
 import { AppInputs } from '../../../common';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const web = () => withSnapshots(loadFixture('web-two-identities'));
 const plan = (inputs: AppInputs, schedule = '0 3 * * *') =>

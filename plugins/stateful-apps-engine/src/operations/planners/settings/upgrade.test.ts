@@ -1,8 +1,8 @@
 import { RepairPlan, RepairRun, resolveImage } from '../../../common';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { APPS, GeneratedApp, HAZARDS } from '../../judge/__testUtils__/hazards';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
+import { nextMove } from '../../run/nextMove';
 
 const request = { repair: 'upgrade', image: 'hashicorp/consul:2.0' } as const;
 const healthy = APPS['Consul on PVCs'];

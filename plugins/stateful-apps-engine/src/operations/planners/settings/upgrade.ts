@@ -12,7 +12,7 @@ import {
   whyNewLicense,
   whyNotVersionStep,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
+import { evidence } from '../../../status/evidence';
 import { describeSource } from '../../../status/source/describeSource';
 import {
   failedGuard,

@@ -3,7 +3,7 @@ import { offerVolumeOperations } from '../../../common';
 import { assessApp } from '../../../status/assessApp';
 import { withCopy } from '../../__testUtils__/withCopy';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const web = () => withSnapshots(loadFixture('web-two-identities'));
 const plan = (app, more = {}) =>

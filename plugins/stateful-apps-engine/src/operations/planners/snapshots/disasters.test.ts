@@ -14,7 +14,7 @@ import {
 } from '../../../common';
 import { assessApp } from '../../../status/assessApp';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const REQUEST = { repair: 'restore-volumes', snapshot: 'first' };
 const HOST = 'kubernetes.io/hostname';

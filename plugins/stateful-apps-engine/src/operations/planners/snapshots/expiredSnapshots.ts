@@ -8,8 +8,8 @@ import {
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { createContext } from '../../../status/createContext';
+import { findLosses } from '../../../status/losses/findLosses';
 import { majorityLoss } from '../../../status/members/majorityLoss';
-import { findLosses } from '../../../status/volumes/findLosses';
 import { ScheduledSet, scheduledSets } from './scheduledSets';
 
 /** A Pending PVC whose source is one of these VolumeSnapshots. Without its source, it is never bound. */

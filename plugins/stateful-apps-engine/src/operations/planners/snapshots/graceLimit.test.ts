@@ -2,9 +2,9 @@ import { chartApp, refusalOf } from '../../../__testUtils__/chartApp';
 import { assessApp, assessWithClock } from '../../../status/assessApp';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { limitRetries } from '../../run/limitRetries';
+import { nextMove } from '../../run/nextMove';
 import { withOperation } from '../../status/withOperation';
 
 const REQUEST = { repair: 'restore-volumes', snapshot: 'first' };

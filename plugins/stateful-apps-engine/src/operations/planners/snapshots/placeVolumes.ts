@@ -1,9 +1,9 @@
 import { matchesNode, NodeFacts } from '../../../common';
 import { findPlacement } from '../../../forecast/placement';
 import { AssessContext, IdentitySlot } from '../../../status/context';
+import { pinnedNodes } from '../../../status/nodeAffinity';
 import { takesPods, tolerates } from '../../../status/placement/placement';
 import { tolerationsOf } from '../../../status/placement/scheduler';
-import { pinnedNodes } from '../../../status/volumes/nodeAffinity';
 import { replicaClaims } from './replicaClaims';
 import { RestoreTarget } from './restoreSources';
 

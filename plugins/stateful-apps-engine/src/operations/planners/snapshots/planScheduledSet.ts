@@ -4,8 +4,8 @@ import {
   RepairAction,
   SNAPSHOT_KEYS,
 } from '../../../common';
+import { dataClaims } from '../../../status/losses/copies';
 import { NO_SNAPSHOT_CRDS } from '../../../status/protection/snapshotEvidence';
-import { dataClaims } from '../../../status/volumes/copies';
 import { snapshotClassFor } from '../../../status/volumes/snapshots';
 import { createOperationCase, OperationCase } from '../../facts/OperationCase';
 import { unreadGuard } from '../shared/claimGuards';

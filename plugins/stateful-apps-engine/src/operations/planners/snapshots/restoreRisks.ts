@@ -8,13 +8,13 @@ import {
 } from '../../../common';
 import { orderedStartWarning } from '../../../status/checks/identity/orderedStart';
 import { AssessContext } from '../../../status/context';
+import { appearsToReplicate } from '../../../status/losses/copies';
 import {
   appearsToFollowPrimary,
   replicationEvidence,
 } from '../../../status/replication/description';
 import { roleOf } from '../../../status/replication/roles';
 import { sharingSiblings } from '../../../status/replication/siblings';
-import { appearsToReplicate } from '../../../status/volumes/copies';
 import {
   isOfEarlierApp,
   replicaOfClaim,

@@ -13,7 +13,7 @@ import {
 } from '../../../common';
 import { findPlacement } from '../../../forecast/placement';
 import { AssessContext } from '../../../status/context';
-import { lossBefore } from '../../../status/volumes/findLosses';
+import { lossBefore } from '../../../status/losses/findLosses';
 import { unixSeconds } from '../../../status/volumes/restores';
 import { isForeign } from '../../../status/volumes/snapshots';
 import { OperationCase } from '../../facts/OperationCase';

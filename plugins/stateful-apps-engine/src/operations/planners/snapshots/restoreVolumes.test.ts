@@ -8,8 +8,8 @@ import {
 } from '../../../__testUtils__/chartApp';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
+import { nextMove } from '../../run/nextMove';
 
 const GIB = 2 ** 30;
 const REQUEST = { repair: 'restore-volumes', snapshot: 'first' };

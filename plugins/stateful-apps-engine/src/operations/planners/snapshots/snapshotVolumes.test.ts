@@ -6,7 +6,7 @@ import {
 import { offerVolumeOperations, summarizeApp } from '../../../common';
 import { assessApp } from '../../../status/assessApp';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 let app;
 beforeEach(() => {

@@ -10,7 +10,7 @@ import {
 } from '../../../common';
 import { withTemplate } from '../../../forecast/__testUtils__/withTemplate';
 import { AppObjects } from '../../../recommendations/__testUtils__/AppObjects';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const ADD = { repair: 'add-storage', size: '1Gi' } as const;
 

@@ -6,8 +6,8 @@ import {
   RepairRun,
 } from '../../../common';
 import { approvedRun } from '../../__testUtils__';
-import { nextMove } from '../../nextMove';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
+import { nextMove } from '../../run/nextMove';
 import { expandVolumesPlanner } from './expandVolumes';
 
 const GI = 2 ** 30;

@@ -1,7 +1,7 @@
 import { loadFixture } from '../../../__fixtures__';
 import { assessApp } from '../../../status/assessApp';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { suggestForStatus } from '../../status/suggestions';
 
 const DELETED = '2020-01-01T00:00:00Z';

@@ -1,7 +1,7 @@
 import { FixtureName, loadFixture } from '../../../__fixtures__';
 import { AppInputs, PersistentVolumeFacts } from '../../../common';
 import { nextHistory } from '../../../status/history/history';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 
 const RECREATE = { repair: 'recreate-claim', ordinal: 1 } as const;
 

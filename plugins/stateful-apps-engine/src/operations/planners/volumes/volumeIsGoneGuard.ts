@@ -4,9 +4,9 @@ import {
   PodFacts,
   shellCommand,
 } from '../../../common';
-import { evidence } from '../../../status/checks/check';
 import { isLive, unknownReason } from '../../../status/contextQueries';
-import { remainingCopies } from '../../../status/volumes/deletionCost';
+import { evidence } from '../../../status/evidence';
+import { remainingCopies } from '../../../status/losses/deletionCost';
 import { rebindCommand } from '../../../status/volumes/explainClaim';
 import { releaseVolumeCommand } from '../../facts/commands';
 import { failedGuard, OperationCase } from '../../facts/OperationCase';

@@ -1,6 +1,7 @@
 import { RepairAction, RepairPlan } from '../../../common';
 import { Guard } from '../../judge/prechecks/Guard';
 import { nobodyElseActsGuard } from '../../judge/prechecks/nobodyElseActs';
+import { planRepair } from '../../plan/planRepair';
 import { bestSurvivorGuard } from '../../planners/quorum/guards/bestSurvivor';
 import { canFormAgainGuard } from '../../planners/quorum/guards/canFormAgain';
 import {
@@ -8,7 +9,6 @@ import {
   quorumLostGuard,
 } from '../../planners/quorum/guards/checkGuards';
 import { noWayBackGuard } from '../../planners/quorum/guards/noWayBack';
-import { planRepair } from '../../planRepair';
 import { explore } from './__testUtils__/explore';
 import { observe } from './__testUtils__/observe';
 import { Rules, RULES } from './__testUtils__/Rules';

@@ -1,6 +1,6 @@
 import { offerRepairs, offerVolumeOperations } from '../../../common';
 import { assessWithClock } from '../../../status/assessApp';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { withWaysForward } from '../suggestions';
 import { withOperation } from '../withOperation';
 

@@ -7,7 +7,7 @@ import {
 } from '../../../common';
 import { quorumLostInputs } from '../../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
-import { planRepair } from '../../planRepair';
+import { planRepair } from '../../plan/planRepair';
 import { podOfAction } from './scratchPods';
 
 const TEAM = { 'example.com/team': 'shop' };

@@ -1,8 +1,8 @@
 import { AppVerdict, wholeSeconds } from '../../../common';
 import { isLive } from '../../contextQueries';
-import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
-import { AppCase, AppCheck } from './AppCheck';
+import { evidence } from '../../evidence';
+import { operatorStep } from '../../nextStep';
+import { AppCase, AppCheck } from '../AppCheck';
 
 /**
  * While the API server is too slow, responses and watches fail at random. One

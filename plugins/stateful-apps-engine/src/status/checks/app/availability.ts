@@ -1,8 +1,8 @@
 import { AppVerdict, connectCommand, ResourceName } from '../../../common';
 import { isLive, unknownReason } from '../../contextQueries';
-import { evidence } from '../check';
-import { nextStep } from '../nextStep';
-import { AppCase, AppCheck } from './AppCheck';
+import { evidence } from '../../evidence';
+import { nextStep } from '../../nextStep';
+import { AppCase, AppCheck } from '../AppCheck';
 import { checkVolumeLost } from './volumeLost';
 
 /**

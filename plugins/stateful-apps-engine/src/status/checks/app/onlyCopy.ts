@@ -1,5 +1,10 @@
 import { AppVerdict, listNames, shellCommand } from '../../../common';
 import { AssessContext, IdentitySlot } from '../../context';
+import { singleCopies } from '../../losses/copies';
+import { remainingCopies } from '../../losses/deletionCost';
+import { losesDataTo } from '../../losses/losesDataTo';
+import { operatorStep } from '../../nextStep';
+import { isPinnedToHost, pinnedNodes } from '../../nodeAffinity';
 import {
   canDelayKarpenter,
   DO_NOT_DISRUPT,
@@ -8,12 +13,7 @@ import {
   NodeDrain,
 } from '../../placement/nodeDrain';
 import { boundVolumes } from '../../placement/scheduler';
-import { singleCopies } from '../../volumes/copies';
-import { remainingCopies } from '../../volumes/deletionCost';
-import { losesDataTo } from '../../volumes/losesDataTo';
-import { isPinnedToHost, pinnedNodes } from '../../volumes/nodeAffinity';
-import { operatorStep } from '../nextStep';
-import { AppCase } from './AppCheck';
+import { AppCase } from '../AppCheck';
 
 /** The drain of the node that has a replica's data. A local volume stays there after its pod is evicted. */
 function drainOfData(

@@ -1,12 +1,13 @@
 import { AppVerdict, shellCommand, wholeSeconds } from '../../../common';
 import { ConsulFinding } from '../../consul/assessConsul';
-import { isForming } from '../../consul/checks/formation';
 import { leaderFacts } from '../../consul/evidence';
+import { isAccessDenied } from '../../consul/probeAccess';
 import { hasHiddenLog } from '../../consul/serverView';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
 import { isGenerationObserved } from '../../identityState';
-import { isAccessDenied } from '../../probeAccess';
+import { nextStep, operatorStep } from '../../nextStep';
 import {
   describeRolloutDanger,
   failsWithNewestTemplate,
@@ -14,9 +15,8 @@ import {
   UNREADY_IS_REPLACED,
 } from '../../rollout/replacement';
 import { THRESHOLDS } from '../../thresholds';
-import { evidence } from '../check';
-import { nextStep, operatorStep } from '../nextStep';
-import { AppCase, AppCheck } from './AppCheck';
+import { AppCase, AppCheck } from '../AppCheck';
+import { isForming } from '../consul/formation';
 
 const OBSERVED_GENERATION = 'status.observedGeneration';
 

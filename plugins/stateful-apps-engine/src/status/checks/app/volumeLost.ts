@@ -1,18 +1,8 @@
-import { OpenLoss, wholeSeconds } from '../../../common';
-import { acceptLossCommand } from '../../consul/checks/recreated';
-import { AssessContext } from '../../context';
-import { majorityLoss } from '../../members/majorityLoss';
-import { describeLosses } from '../../volumes/describeLosses';
-import { alarmingLosses, Loss, mayBeCopied } from '../../volumes/findLosses';
-import { AppCheck } from './AppCheck';
-
-const newestOf = (losses: readonly Loss[]): string =>
-  wholeSeconds(
-    losses
-      .map(it => it.at)
-      .sort()
-      .at(-1)!,
-  );
+import { acceptLossCommand } from '../../acceptedLoss';
+import { alarmingLosses, mayBeCopied } from '../../losses/findLosses';
+import { describeLosses } from '../../protection/describeLosses';
+import { newestOf } from '../../protection/openLoss';
+import { AppCheck } from '../AppCheck';
 
 /** The pods of an app are ready without its data too. */
 export const checkVolumeLost: AppCheck = {
@@ -38,21 +28,3 @@ export const checkVolumeLost: AppCheck = {
     };
   },
 };
-
-/** The loss that an owner can accept, whatever fault outranks it in the status. */
-export function openLossOf(context: AssessContext): OpenLoss | undefined {
-  const recorded = context.inputs.raft?.lost ?? majorityLoss(context);
-  if (recorded) return { at: wholeSeconds(recorded.at) };
-  const losses = alarmingLosses(context);
-  if (losses.length === 0) return undefined;
-  const at = newestOf(losses);
-  if (!mayBeCopied(context)) return { at };
-  const { sentence, remedy } = describeLosses(context, losses);
-  return { at, warning: `${sentence} ${remedy}` };
-}
-
-/** Whether a loss is open whose data no other replica can have. */
-export function hasLostData(context: AssessContext): boolean {
-  const loss = openLossOf(context);
-  return loss !== undefined && !loss.warning;
-}

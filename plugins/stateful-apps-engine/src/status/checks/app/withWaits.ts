@@ -1,6 +1,6 @@
 import { AppVerdict, FailureMode, hasTrait } from '../../../common';
-import { isOutOfService } from '../../history/downtime';
-import { AppCase } from './AppCheck';
+import { AppCase } from '../AppCheck';
+import { isOutOfService } from './downtime';
 
 /** The outages that end when the waiting pods start. */
 const ENDED_BY_WAIT: readonly FailureMode[] = ['QuorumAway', 'NoPrimary'];

@@ -3,18 +3,18 @@ import {
   ANNOTATION_SAME_PAGE,
   PageView,
 } from '../../../common';
+import { seenSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
+import { logsCommand, operatorStep } from '../../nextStep';
+import { emptyVolumeReason, expectsIndex } from '../../web';
 import {
   answerStep,
   returnMode,
   silenceMode,
   silenceStep,
-} from '../../consul/checks/memberFailureModes';
-import { isStarting } from '../../consul/checks/memberState';
-import { seenSince } from '../../contextQueries';
-import { emptyVolumeReason, expectsIndex } from '../../web';
-import { evidence } from '../check';
-import { logsCommand, operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
+} from '../consul/memberFailureModes';
+import { isStarting } from '../consul/memberState';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from '../IdentityCheck';
 
 /** Status codes for a directory without an index and for a missing page. */
 const NO_PAGE = new Set([403, 404]);

@@ -5,12 +5,12 @@ import {
   PULL_FAILURES,
 } from '../../../common';
 import { timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
+import { podDeletionWarning } from '../../losses/deletionCost';
+import { logsCommand, operatorStep } from '../../nextStep';
 import { THRESHOLDS } from '../../thresholds';
-import { podDeletionWarning } from '../../volumes/deletionCost';
-import { evidence } from '../check';
-import { logsCommand, operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
-import { KubernetesReason } from './ReplicaReason';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from '../IdentityCheck';
+import { KubernetesReason } from '../ReplicaReason';
 
 /** Container waiting reasons that do not clear with time. */
 const FAILURES = new Map<string, [FailureMode, string]>([

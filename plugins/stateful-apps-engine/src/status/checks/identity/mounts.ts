@@ -1,13 +1,13 @@
 import { EventFacts, shellCommand } from '../../../common';
-import { stalledProgress } from '../../consul/checks/memberState';
+import { podDeletionWarning } from '../../losses/deletionCost';
+import { operatorStep } from '../../nextStep';
 import { nodesOfVolumes } from '../../placement/scheduler';
 import { THRESHOLDS } from '../../thresholds';
-import { podDeletionWarning } from '../../volumes/deletionCost';
 import { messageEvidence, quoteDriver } from '../../waits/events';
 import { findWait } from '../../waits/findWait';
-import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck } from './IdentityCheck';
-import { KubernetesReason } from './ReplicaReason';
+import { stalledProgress } from '../consul/memberState';
+import { IdentityCase, IdentityCheck } from '../IdentityCheck';
+import { KubernetesReason } from '../ReplicaReason';
 
 /**
  * A pod on a node that its volume excludes, or a pod that it keeps off that node.

@@ -1,11 +1,11 @@
 import { NodeFacts, PodFacts } from '../../../common';
 import { AssessContext } from '../../context';
 import { isLive } from '../../contextQueries';
+import { evidence } from '../../evidence';
 import { outageOf } from '../../hostsOff';
+import { nextStep, operatorStep } from '../../nextStep';
 import { EXPECTED_DURATIONS } from '../../thresholds';
-import { evidence } from '../check';
-import { nextStep, operatorStep } from '../nextStep';
-import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
+import { IdentityCheck, IdentityVerdict } from '../IdentityCheck';
 
 /**
  * A pod on an unresponsive node may still be running, so Kubernetes does not

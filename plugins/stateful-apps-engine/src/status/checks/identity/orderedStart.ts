@@ -10,10 +10,10 @@ import {
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';
+import { operatorStep } from '../../nextStep';
 import { adviseRecreation } from '../../source/adviseRecreation';
 import { appearsToVote } from '../../workload';
-import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityVerdict } from './IdentityCheck';
+import { IdentityCase, IdentityVerdict } from '../IdentityCheck';
 
 /** A member that starts alone is usually ready within this time. */
 const START_MS = 60_000;

@@ -5,18 +5,18 @@ import {
   PodFacts,
   shellCommand,
 } from '../../../common';
-import { returnMode } from '../../consul/checks/memberFailureModes';
-import { deletionRequestedAt } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
+import { nextStep, operatorStep } from '../../nextStep';
 import {
   describeStopping,
   hookedContainers,
 } from '../../rollout/describeStopping';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
-import { evidence } from '../check';
-import { nextStep, operatorStep } from '../nextStep';
-import { IdentityCheck } from './IdentityCheck';
+import { returnMode } from '../consul/memberFailureModes';
+import { deletionRequestedAt } from '../consul/memberState';
+import { IdentityCheck } from '../IdentityCheck';
 
 /** The controller's latest event for this pod, if it is `FailedCreate`. */
 export function failedCreate(

@@ -1,9 +1,9 @@
 import { ContainerFacts, EventFacts, shellCommand } from '../../../common';
 import { timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
+import { operatorStep } from '../../nextStep';
 import { THRESHOLDS } from '../../thresholds';
-import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck } from './IdentityCheck';
+import { IdentityCase, IdentityCheck } from '../IdentityCheck';
 
 const REASON = 'KilledByProbe';
 const KILL =

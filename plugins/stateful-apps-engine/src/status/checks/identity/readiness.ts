@@ -1,13 +1,13 @@
 import { cleanText, PodFacts, shellCommand } from '../../../common';
 import { matchCause } from '../../causes/CAUSES';
-import { returnMode } from '../../consul/checks/memberFailureModes';
 import { seenSince, timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
 import { isAvailable, isReady, podReason } from '../../identityState';
+import { nextStep, operatorStep } from '../../nextStep';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
-import { evidence } from '../check';
-import { nextStep, operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
-import { KubernetesReason } from './ReplicaReason';
+import { returnMode } from '../consul/memberFailureModes';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from '../IdentityCheck';
+import { KubernetesReason } from '../ReplicaReason';
 
 function ended(item: IdentityCase, pod: PodFacts): IdentityVerdict {
   const reason = (pod.reason ?? `Pod${pod.phase}`) as KubernetesReason;

@@ -1,6 +1,9 @@
 import { majorityOf, NextStep, VolumeSnapshotFacts } from '../../../common';
 import { isLive } from '../../contextQueries';
 import { isReady } from '../../identityState';
+import { appearsToReplicate, dataClaims } from '../../losses/copies';
+import { podDeletionWarning } from '../../losses/deletionCost';
+import { operatorStep } from '../../nextStep';
 import { nodesOfVolumes } from '../../placement/scheduler';
 import {
   describeFullPartition,
@@ -9,8 +12,6 @@ import {
   isTemplateProven,
   partitionCommand,
 } from '../../rollout/replacement';
-import { appearsToReplicate, dataClaims } from '../../volumes/copies';
-import { podDeletionWarning } from '../../volumes/deletionCost';
 import { rebindCommand } from '../../volumes/explainClaim';
 import {
   isUnavailable,
@@ -19,8 +20,7 @@ import {
 } from '../../volumes/lostData';
 import { currentSnapshots, whyNeverRestored } from '../../volumes/snapshots';
 import { snapshotStorage } from '../../volumes/snapshotStorage';
-import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityVerdict } from './IdentityCheck';
+import { IdentityCase, IdentityVerdict } from '../IdentityCheck';
 
 /** The step for a pod that fails with the newest template. It first protects the pods that the rollout has not reached. */
 function failedUpdateStep({ context, slot }: IdentityCase): NextStep {

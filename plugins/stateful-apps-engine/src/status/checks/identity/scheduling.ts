@@ -4,19 +4,19 @@ import {
   namedClaims,
   NodeFacts,
 } from '../../../common';
-import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
 import { hostOffConfirmations } from '../../hostsOff';
+import { remainingCopies } from '../../losses/deletionCost';
+import { nextStep, operatorStep } from '../../nextStep';
 import { drainOf } from '../../placement/nodeDrain';
 import { admits } from '../../placement/placement';
 import { nodesOfVolumes } from '../../placement/scheduler';
 import { THRESHOLDS } from '../../thresholds';
-import { remainingCopies } from '../../volumes/deletionCost';
-import { evidence } from '../check';
-import { nextStep, operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck } from './IdentityCheck';
-import { KubernetesReason } from './ReplicaReason';
+import { returnMode } from '../consul/memberFailureModes';
+import { IdentityCase, IdentityCheck } from '../IdentityCheck';
+import { KubernetesReason } from '../ReplicaReason';
 
 const BRING_BACK =
   'Bring back the node that holds the volume. Or delete the PVC, which discards its data; the next pod starts empty.';

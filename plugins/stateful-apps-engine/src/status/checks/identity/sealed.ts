@@ -1,11 +1,11 @@
 import { shellCommand } from '../../../common';
-import { returnMode } from '../../consul/checks/memberFailureModes';
 import { timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
 import { isReady } from '../../identityState';
+import { operatorStep } from '../../nextStep';
 import { THRESHOLDS } from '../../thresholds';
-import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
-import { IdentityCheck } from './IdentityCheck';
+import { returnMode } from '../consul/memberFailureModes';
+import { IdentityCheck } from '../IdentityCheck';
 
 /** The servers that write their seal status to a label of their pod, and their commands. */
 const SERVERS = [

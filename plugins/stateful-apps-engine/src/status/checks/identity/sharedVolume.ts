@@ -1,11 +1,11 @@
 import { namedClaims } from '../../../common';
 import { serverContainer, timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
+import { operatorStep } from '../../nextStep';
 import { adviseRecreation } from '../../source/adviseRecreation';
 import { THRESHOLDS } from '../../thresholds';
 import { sharedDataVolume } from '../../volumes/sharedVolumes';
-import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from '../IdentityCheck';
 
 /** What the scheduler and the attach controller say about a volume that is tied to another node or pod. */
 const HELD_ELSEWHERE =

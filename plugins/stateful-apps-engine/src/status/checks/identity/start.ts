@@ -5,13 +5,13 @@ import {
   publicMessage,
   shellCommand,
 } from '../../../common';
-import { stalledProgress } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';
+import { evidence } from '../../evidence';
 import { podReason } from '../../identityState';
+import { logsCommand, operatorStep } from '../../nextStep';
 import { THRESHOLDS } from '../../thresholds';
-import { evidence } from '../check';
-import { logsCommand, operatorStep } from '../nextStep';
-import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
+import { stalledProgress } from '../consul/memberState';
+import { IdentityCheck, IdentityVerdict } from '../IdentityCheck';
 
 /** The kubelet's event for a failed pod sandbox, usually a network problem. */
 const NO_SANDBOX = 'FailedCreatePodSandBox';

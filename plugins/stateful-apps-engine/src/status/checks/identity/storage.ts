@@ -6,18 +6,18 @@ import {
 } from '../../../common';
 import { AssessContext } from '../../context';
 import { isLive, timeSince } from '../../contextQueries';
+import { evidence } from '../../evidence';
+import { remainingCopies } from '../../losses/deletionCost';
+import { operatorStep } from '../../nextStep';
 import { withPrecautions } from '../../source/adviseRecreation';
-import { remainingCopies } from '../../volumes/deletionCost';
 import { explainClaim, rebindCommand } from '../../volumes/explainClaim';
 import {
   mayBeMisbound,
   outlivesClaim,
   volumePresence,
 } from '../../volumes/survival';
-import { evidence } from '../check';
-import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck } from './IdentityCheck';
-import { KubernetesReason } from './ReplicaReason';
+import { IdentityCase, IdentityCheck } from '../IdentityCheck';
+import { KubernetesReason } from '../ReplicaReason';
 
 /** The fix for an unbound PVC, by reason. */
 const REMEDIES = new Map([

@@ -2,7 +2,7 @@ import { ClaimResizeView, FailureMode, VolumeView } from '../../../common';
 import { explainFill } from '../../volumes/explainFill';
 import { explainResize } from '../../volumes/explainResize';
 import { hasRoom, usageOf } from '../../volumes/usage';
-import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from '../IdentityCheck';
 
 function fillVerdict(
   { context, slot, view }: IdentityCase,

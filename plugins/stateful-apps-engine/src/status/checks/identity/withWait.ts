@@ -1,11 +1,11 @@
 import { asSentence, WaitView, wholeSeconds } from '../../../common';
-import { returnMode } from '../../consul/checks/memberFailureModes';
+import { nextStep } from '../../nextStep';
 import { messageEvidence, quoteDriver } from '../../waits/events';
 import { findWait } from '../../waits/findWait';
 import { isLasting, Wait, WAITS } from '../../waits/WAITS';
-import { nextStep } from '../nextStep';
-import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
-import { ReplicaReason } from './ReplicaReason';
+import { returnMode } from '../consul/memberFailureModes';
+import { IdentityCheck, IdentityVerdict } from '../IdentityCheck';
+import { ReplicaReason } from '../ReplicaReason';
 
 const REASONS: Record<WaitView['for'], ReplicaReason> = {
   node: 'WaitingForNode',

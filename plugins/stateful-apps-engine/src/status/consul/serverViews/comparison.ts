@@ -5,7 +5,7 @@ import {
   ServerDifference,
 } from '../../../common';
 import { AssessContext } from '../../context';
-import { hostOf } from '../addresses';
+import { hostOf } from '../../observed/addresses';
 import { raftConfiguration } from '../raftConfiguration';
 import { buildRoster } from '../roster';
 import { RosterEntry } from '../RosterEntry';

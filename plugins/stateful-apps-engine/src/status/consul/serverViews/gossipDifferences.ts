@@ -1,5 +1,5 @@
 import { GossipSight, listNames } from '../../../common';
-import { hostOf } from '../addresses';
+import { hostOf } from '../../observed/addresses';
 import { ServerView } from '../serverView';
 import { DifferenceCheck } from './comparison';
 

@@ -6,7 +6,7 @@ import {
   VeleroRecord,
 } from '../../../common';
 import { AssessContext } from '../../context';
-import { Loss, replacements } from '../../volumes/findLosses';
+import { Loss, replacements } from '../../losses/findLosses';
 import { isProven } from './velero';
 
 const STARTS_ALL =

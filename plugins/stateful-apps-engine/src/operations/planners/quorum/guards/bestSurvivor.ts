@@ -4,10 +4,10 @@ import {
   RECOVERY_GUIDE_URL,
   serverRequestCommand,
 } from '../../../../common';
-import { evidence } from '../../../../status/checks/check';
 import { isReadReplica } from '../../../../status/consul/outsideServers';
 import { hasHiddenLog } from '../../../../status/consul/serverView';
-import { remainingCopies } from '../../../../status/volumes/deletionCost';
+import { evidence } from '../../../../status/evidence';
+import { remainingCopies } from '../../../../status/losses/deletionCost';
 import {
   discardDataCommand,
   showStatefulSetCommand,

@@ -7,7 +7,7 @@ import {
   withProbe,
 } from '../../../__testUtils__';
 import { mixedSurvivors } from '../../../__testUtils__/mixedSurvivors';
-import { planRepair } from '../../../planRepair';
+import { planRepair } from '../../../plan/planRepair';
 import { canFormAgainGuard } from './canFormAgain';
 
 const inputs = quorumLostInputs();

@@ -6,7 +6,6 @@ import {
   RECOVERY_GUIDE_URL,
   shellCommand,
 } from '../../../../common';
-import { evidence } from '../../../../status/checks/check';
 import { failedCreate } from '../../../../status/checks/identity/podLifecycle';
 import {
   canCorrectExpect,
@@ -19,6 +18,7 @@ import {
 import { outsideJoins } from '../../../../status/consul/joinTargets';
 import { keepsRaftData } from '../../../../status/consul/keepsData';
 import { serverContainer } from '../../../../status/contextQueries';
+import { evidence } from '../../../../status/evidence';
 import { isReady, restartsAfterExit } from '../../../../status/identityState';
 import { locateData } from '../../../../status/volumes/dataLocation';
 import { showStatefulSetCommand } from '../../../facts/commands';

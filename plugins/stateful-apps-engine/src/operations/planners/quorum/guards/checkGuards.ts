@@ -4,8 +4,8 @@ import {
   listNames,
   serverRequestCommand,
 } from '../../../../common';
-import { evidence } from '../../../../status/checks/check';
 import { timeSince } from '../../../../status/contextQueries';
+import { evidence } from '../../../../status/evidence';
 import { askToConfirm } from '../../../facts/fencing/lostHosts';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { lossSeenSince } from '../../../facts/serverState';

@@ -1,12 +1,12 @@
 import { listNames, RepairRisk, shellCommand } from '../../../../common';
 import { IdentitySlot } from '../../../../status/context';
+import { losesDataTo } from '../../../../status/losses/losesDataTo';
 import {
   canDelayKarpenter,
   DO_NOT_DISRUPT,
   drainUnder,
   NodeDrain,
 } from '../../../../status/placement/nodeDrain';
-import { losesDataTo } from '../../../../status/volumes/losesDataTo';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { Guard } from '../../../judge/prechecks/Guard';
 import { createRisk } from '../../../judge/riskRules';

@@ -1,6 +1,6 @@
 import { AppInputs } from '../../../../common';
 import { LOST_IDS, onClaims, quorumLostInputs } from '../../../__testUtils__';
-import { planRepair } from '../../../planRepair';
+import { planRepair } from '../../../plan/planRepair';
 
 /** Two of three servers crash whenever they start on their PVCs. */
 function withBrokenClaims(): AppInputs {

@@ -8,7 +8,7 @@ import {
 } from '../../../../status/consul/leave';
 import { RosterEntry } from '../../../../status/consul/RosterEntry';
 import { IdentitySlot } from '../../../../status/context';
-import { remainingCopies } from '../../../../status/volumes/deletionCost';
+import { remainingCopies } from '../../../../status/losses/deletionCost';
 import { rebindCommand } from '../../../../status/volumes/explainClaim';
 import {
   discardDataCommand,

@@ -1,7 +1,7 @@
 import { RepairMove, RepairRun } from '../../../../common';
-import { nextMove } from '../../../nextMove';
 import { whyNoConsent } from '../../../plan/consent';
-import { planRepair } from '../../../planRepair';
+import { planRepair } from '../../../plan/planRepair';
+import { nextMove } from '../../nextMove';
 import { applyMove, unstage } from './applyMove';
 import { acceptsAll, approvalsOf } from './approvals';
 import { checkDone, checkEnd } from './checkEnd';

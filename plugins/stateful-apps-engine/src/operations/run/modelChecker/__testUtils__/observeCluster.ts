@@ -1,5 +1,5 @@
 import { ConsulProbe } from '../../../../common';
-import { nextRaftRecord } from '../../../../status/consul/history/nextRaftRecord';
+import { nextRaftRecord } from '../../../../status/records/nextRaftRecord';
 import { entriesOf } from './logs';
 import { observe } from './observe';
 import { World } from './World';
