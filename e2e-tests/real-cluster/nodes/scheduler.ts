@@ -3,7 +3,7 @@ import {
   projectObject,
   RESOURCE_NAMES,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { createContext, fittingNodes } from '@stateful-apps/engine/status';
+import { createContext, fittingNodes } from '@stateful-apps/engine/testUtils';
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { NO_RULES, setRules } from '../cluster/admissionRules';

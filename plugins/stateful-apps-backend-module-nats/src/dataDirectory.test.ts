@@ -1,5 +1,6 @@
 import { forecast } from '@stateful-apps/engine/forecast';
-import { assessApp, nextHistory } from '@stateful-apps/engine/status';
+import { nextHistory } from '@stateful-apps/engine/status';
+import { assessApp } from '@stateful-apps/engine/testUtils';
 import { appOf, edited, restart } from './__fixtures__/apps';
 import current from './__fixtures__/nats-2.15.3.json';
 import { PATHS } from './parseNats';

@@ -1,6 +1,7 @@
 import { forecast } from '@stateful-apps/engine/forecast';
 import { advise } from '@stateful-apps/engine/recommendations';
-import { assessApp, nextHistory } from '@stateful-apps/engine/status';
+import { nextHistory } from '@stateful-apps/engine/status';
+import { assessApp } from '@stateful-apps/engine/testUtils';
 import {
   appOf,
   edited,

@@ -1,4 +1,4 @@
-import { assessApp } from '@stateful-apps/engine/status';
+import { assessApp } from '@stateful-apps/engine/testUtils';
 import { appOf, probeOf, statusOf } from './__fixtures__/apps';
 import current from './__fixtures__/nats-2.15.3.json';
 

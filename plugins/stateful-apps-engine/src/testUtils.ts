@@ -1,6 +1,6 @@
 /**
- * Cluster fixtures for tests and the dev app, and create requests that cover
- * every option.
+ * Cluster fixtures for tests and the dev app, create requests that cover every
+ * option, and the functions that only tests call from outside the engine.
  *
  * @packageDocumentation
  */
@@ -8,3 +8,6 @@ export * from './__fixtures__';
 export * from './create/__testUtils__';
 export * from './operations/__testUtils__';
 export * from './__testUtils__/underSource';
+export { assessApp } from './status/assessApp';
+export { createContext } from './status/createContext';
+export { fittingNodes } from './status/placement/scheduler';

@@ -1,6 +1,9 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
-import { assessApp } from '@stateful-apps/engine/status';
-import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
+import {
+  assessApp,
+  FixtureName,
+  loadFixture,
+} from '@stateful-apps/engine/testUtils';
 
 /** The backend's view of a recorded cluster. */
 export function fixtureView(name: FixtureName): AppView {

@@ -2,8 +2,7 @@ import { detectApp } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { planRepair } from '@stateful-apps/engine/operations';
 import { parseMemberAnswers } from '@stateful-apps/engine/probe';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { detectNats } from '../detectNats';
 import { parseNats, PATHS } from '../parseNats';
 

@@ -1,7 +1,6 @@
 import { mockErrorHandler, mockServices } from '@backstage/backend-test-utils';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
-import { assessApp } from '@stateful-apps/engine/status';
-import { quorumLostInputs } from '@stateful-apps/engine/testUtils';
+import { assessApp, quorumLostInputs } from '@stateful-apps/engine/testUtils';
 import express from 'express';
 import { Knex } from 'knex';
 import { createServer } from 'node:http';

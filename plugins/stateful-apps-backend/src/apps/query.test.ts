@@ -1,6 +1,5 @@
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { countStates, matchesQuery, pageOfRows } from './query';
 
 describe('the search', () => {

@@ -1,8 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { FakeLogs } from '../__testUtils__/FakeLogs';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { CauseReader } from './CauseReader';

@@ -4,8 +4,7 @@ import {
   MemberOperation,
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { probeMember } from './probeMember';
 

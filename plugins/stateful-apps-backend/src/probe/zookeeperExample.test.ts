@@ -1,7 +1,6 @@
 import { planRepair } from '@stateful-apps/engine/operations';
 import { parseMemberAnswers } from '@stateful-apps/engine/probe';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import recorded from './__fixtures__/zookeeper-3.8.0.json';
 import { zookeeper } from './__fixtures__/zookeeperExample';
 

@@ -1,5 +1,8 @@
-import { assessApp } from '@stateful-apps/engine/status';
-import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
+import {
+  assessApp,
+  FixtureName,
+  loadFixture,
+} from '@stateful-apps/engine/testUtils';
 import { offerRepairs } from './offerRepairs';
 
 function offeredFor(name: FixtureName): string[] {

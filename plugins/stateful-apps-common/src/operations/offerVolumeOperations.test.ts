@@ -1,5 +1,5 @@
-import { assessApp } from '@stateful-apps/engine/status';
 import {
+  assessApp,
   FixtureName,
   loadFixture,
   underSource,

@@ -1,5 +1,8 @@
-import { assessApp } from '@stateful-apps/engine/status';
-import { FIXTURE_NAMES, loadFixture } from '@stateful-apps/engine/testUtils';
+import {
+  assessApp,
+  FIXTURE_NAMES,
+  loadFixture,
+} from '@stateful-apps/engine/testUtils';
 import { AppView } from '../model';
 import { sentView, wholeView } from './sentView';
 

@@ -1,5 +1,4 @@
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { summarizeApp } from './summarizeApp';
 
 describe('summarizeApp', () => {

@@ -1,18 +1,27 @@
 export * from './describedEntity';
 export * from './diff';
-export * from './existing/fitToApp';
+export {
+  changesPods,
+  fitManifests,
+  fitRequest,
+  spareFilledVolumes,
+} from './existing/fitToApp';
 export * from './existing/keepOmitted';
 export * from './existing/keptClaims';
-export * from './existing/readOptions';
+export { type ExistingApp, readOptions } from './existing/readOptions';
 export * from './existing/resolveUpdate';
 export * from './input/readAppSubject';
 export * from './keepClaimTemplates';
 export * from './ownership';
-export * from './preflight/admissionFindings';
+export { fixForPolicy } from './preflight/admissionFindings';
 export * from './preflight/assessPreflight';
-export * from './preflight/changes';
+export {
+  correctedPods,
+  judgedVersion,
+  shrinksFirst,
+} from './preflight/changes';
 export * from './preflight/companyRules';
-export * from './preflight/existingObjects';
-export * from './preflight/permissions';
+export { afterRefusal } from './preflight/existingObjects';
+export { listNeededObjects, listNeededRights } from './preflight/permissions';
 export * from './preflight/PreflightFacts';
-export * from './preflight/rerun';
+export { appliedOptions } from './preflight/rerun';

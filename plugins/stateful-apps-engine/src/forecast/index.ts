@@ -1,5 +1,5 @@
 export * from './cluster';
 export * from './drainOrder';
-export * from './forecast';
+export { forecast, notCheckedByForecast } from './forecast';
 export * from './gate';
 export * from './selectNodes';

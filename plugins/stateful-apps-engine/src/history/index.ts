@@ -1,5 +1,5 @@
-export * from './appTracks';
+export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './appTracks';
 export * from './describeAction';
 export * from './nextTimeline';
 export * from './recoveryNotice';
-export * from './Track';
+export type { TimelineChange, TimelineMarks } from './Track';

@@ -1,5 +1,18 @@
 export * from './adminNotices';
 export * from './digests';
-export * from './Finding';
+export type {
+  AlertCase,
+  AlertRule,
+  Finding,
+  Notice,
+  ScheduleReport,
+} from './Finding';
 export * from './notices';
-export * from './protectionNotices';
+export {
+  isInOutage,
+  keysAlert,
+  protectionAlert,
+  scheduleAlert,
+  storeAlert,
+  toolAlert,
+} from './protectionNotices';

@@ -1,4 +1,4 @@
 export * from './consul/CONSUL_ENDPOINTS';
 export * from './consul/parseConsulAnswer';
 export * from './provider';
-export * from './web';
+export { parseWebPage } from './web';

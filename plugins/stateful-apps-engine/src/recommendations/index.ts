@@ -1,1 +1,1 @@
-export * from './advise';
+export { advise, overviewOf } from './advise';

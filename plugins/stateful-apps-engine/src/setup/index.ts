@@ -1,3 +1,3 @@
 export * from './assessSetup';
 export * from './facts';
-export * from './planAccess';
+export { planSetupAccess, type SetupScope } from './planAccess';

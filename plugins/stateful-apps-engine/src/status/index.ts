@@ -1,33 +1,46 @@
-export * from './assessApp';
+export { type Assessment, assessWithClock } from './assessApp';
 export * from './causes/sightings';
-export * from './consul/chartAccess';
-export * from './consul/helmChart';
-export * from './records/nextLineage';
-export * from './records/nextRaftRecord';
+export {
+  chartAccessFix,
+  emptyClusterFix,
+  lastRecoveryCheck,
+} from './consul/chartAccess';
+export { isConsulChart } from './consul/helmChart';
 export * from './consul/serverViews/compareServerViews';
-export * from './createContext';
-export * from './history/history';
+export { completedSet } from './createContext';
+export { nextHistory } from './history/history';
 export * from './history/knownAsOf';
-export * from './identityState';
-export * from './records/nextMemberRecord';
+export { isReady, isReturning } from './identityState';
+export { nextClaimLosses } from './losses/findLosses';
 export * from './needsNormalEvents';
-export * from './placement/placement';
-export * from './placement/scheduler';
-export * from './protection/snapshotEvidence';
+export { takesPods } from './placement/placement';
+export {
+  NO_SNAPSHOT_CRDS,
+  toolEvidenceLeftMs,
+} from './protection/snapshotEvidence';
 export { toolReportsLeftMs } from './protection/tools/toolReports';
 export { veleroRestores } from './protection/tools/veleroRestores';
-export * from './replication/selectors';
-export * from './replication/siblings';
-export * from './rollout/describeStopping';
-export * from './source/findSource';
-export * from './thresholds';
-export * from './views/identityViews';
-export * from './volumes/claimRecord';
-export * from './volumes/dataLocation';
+export * from './records/nextLineage';
+export * from './records/nextMemberRecord';
+export * from './records/nextRaftRecord';
+export { maySelect, selects } from './replication/selectors';
+export { canMove, findSiblings, GROUP_LABELS } from './replication/siblings';
+export { describeStopping } from './rollout/describeStopping';
+export { markedSource } from './source/findSource';
+export { THRESHOLDS } from './thresholds';
+export { replacementView } from './views/identityViews';
+export {
+  claimLossesOf,
+  type ClaimRecord,
+  findReplacedClaims,
+  isRecordExpired,
+  nextClaimRecord,
+  withClaimLosses,
+} from './volumes/claimRecord';
+export { hasDataOnClaim } from './volumes/dataLocation';
 export * from './volumes/deletedSets';
 export * from './volumes/retainedSnapshots';
-export * from './volumes/snapshots';
-export * from './volumes/usage';
-export * from './waits/findWait';
+export { isOfEarlierApp } from './volumes/snapshots';
+export { USAGE_LAG_MS } from './volumes/usage';
+export { nominatedNode } from './waits/findWait';
 export * from './waits/temporaryPod';
-export { nextClaimLosses } from './losses/findLosses';

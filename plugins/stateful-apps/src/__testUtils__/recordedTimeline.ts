@@ -1,7 +1,10 @@
 import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { nextTimeline, TimelineMarks } from '@stateful-apps/engine/history';
-import { assessApp } from '@stateful-apps/engine/status';
-import { FixtureName, loadFixture } from '@stateful-apps/engine/testUtils';
+import {
+  assessApp,
+  FixtureName,
+  loadFixture,
+} from '@stateful-apps/engine/testUtils';
 
 /** The backend's timeline for a sequence of fixtures, newest first. */
 export function recordedTimeline(...names: FixtureName[]): TimelineEntry[] {

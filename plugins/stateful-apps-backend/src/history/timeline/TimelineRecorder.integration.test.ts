@@ -1,7 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../../lib/database/openDatabase';
 import { TimelineUpdate } from '../../status/sources';

@@ -7,8 +7,7 @@ import {
   AppInputs,
   ConsulProbe,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { addState, addValue, emptyHour, hourOf } from './hourSamples';
 import { nextReadings, Readings } from './readings';
 import { trendsView } from './trendsView';

@@ -2,8 +2,11 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { forecast } from '@stateful-apps/engine/forecast';
 import { planRecoveries } from '@stateful-apps/engine/operations';
 import { advise } from '@stateful-apps/engine/recommendations';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
+import {
+  assessApp,
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/engine/testUtils';
 import { setImmediate } from 'node:timers/promises';
 import { FakeAdmission } from '../../__testUtils__/FakeAdmission';
 import { ManualClock } from '../../__testUtils__/ManualClock';

@@ -1,8 +1,8 @@
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { planRepair } from '@stateful-apps/engine/operations';
-import { assessApp } from '@stateful-apps/engine/status';
 import {
   approvedRun,
+  assessApp,
   loadFixture,
   withSnapshots,
 } from '@stateful-apps/engine/testUtils';

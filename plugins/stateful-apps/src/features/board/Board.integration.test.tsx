@@ -1,5 +1,4 @@
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { screen } from '@testing-library/react';
 import { appView } from '../../__testUtils__/appView';
 import { t } from '../../__testUtils__/englishText';

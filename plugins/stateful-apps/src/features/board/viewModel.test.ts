@@ -1,8 +1,7 @@
 import { mockApis } from '@backstage/frontend-test-utils';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture } from '@stateful-apps/engine/testUtils';
+import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { identityView } from '../../__testUtils__/identityView';
 import { consulQuorumLost } from '../../__testUtils__/scenes';

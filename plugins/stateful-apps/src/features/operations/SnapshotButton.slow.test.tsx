@@ -1,8 +1,8 @@
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import { planRepair, whyNoConsent } from '@stateful-apps/engine/operations';
-import { assessApp } from '@stateful-apps/engine/status';
 import {
   approvedRun,
+  assessApp,
   loadFixture,
   withSnapshots,
 } from '@stateful-apps/engine/testUtils';

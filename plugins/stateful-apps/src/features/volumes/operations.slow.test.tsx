@@ -1,7 +1,10 @@
 import { COPY_KEYS } from '@stateful-apps/backstage-plugin-common/internal';
 import { planRepair, withOperation } from '@stateful-apps/engine/operations';
-import { assessApp } from '@stateful-apps/engine/status';
-import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
+import {
+  assessApp,
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/engine/testUtils';
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
