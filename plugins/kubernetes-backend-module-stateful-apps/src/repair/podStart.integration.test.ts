@@ -51,20 +51,13 @@ describe('the routes for replacing a pod', () => {
   beforeEach(() => rig.reset());
   afterAll(() => rig.stop());
 
-  async function checkStart(status: number, message: string) {
-    rig.upstream.answer = ({ method, url = '' }, response) => {
-      const [code, body] =
-        method === 'POST'
-          ? [status, { message }]
-          : OBJECTS[url.split('/').at(-1)!];
+  it('report the required objects without their values, and write nothing', async () => {
+    rig.upstream.answer = ({ url = '' }, response) => {
+      const [code, body] = OBJECTS[url.split('/').at(-1)!];
       response.writeHead(code).end(JSON.stringify(body));
     };
     const path = `${rig.root}/statefulsets/store/pod-start?revision=store-1a`;
-    return (await rig.stack.send('GET', path)).json();
-  }
-
-  it('report the required objects without their values, and create nothing', async () => {
-    const { objects } = await checkStart(201, '');
+    const { objects } = await (await rig.stack.send('GET', path)).json();
     expect(objects).toEqual([
       {
         kind: 'Secret',
@@ -88,20 +81,7 @@ describe('the routes for replacing a pod', () => {
       },
     ]);
     const writes = rig.upstream.seen.filter(({ method }) => method !== 'GET');
-    expect(writes.map(({ url }) => url)).toEqual([
-      '/api/v1/namespaces/course/pods?dryRun=All',
-    ]);
-  });
-
-  it.each([
-    [409, 'pods "store-0" already exists', 'admitted'],
-    [403, 'pods "store-0" is forbidden: exceeded quota', 'rejected'],
-    [500, 'Internal error occurred: failed calling webhook', 'rejected'],
-    [403, 'User "repair" cannot create resource "pods"', 'unknown'],
-    [400, 'admission webhook "a" does not support dry run', 'unknown'],
-    [503, 'overloaded', 'unknown'],
-  ])('read %d “%s” as %s', async (status, message, outcome) => {
-    expect((await checkStart(status, message)).admission.outcome).toBe(outcome);
+    expect(writes).toEqual([]);
   });
 
   it('compare the gossip key with the keyring, and reveal neither', async () => {
@@ -127,7 +107,6 @@ describe('the routes for replacing a pod', () => {
     );
     expect(await answer.json()).toEqual({
       revision: 'store-1a',
-      admission: { outcome: 'admitted' },
       objects: [],
       gossipKey: 'differs',
     });

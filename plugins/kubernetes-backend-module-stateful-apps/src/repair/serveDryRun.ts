@@ -93,7 +93,7 @@ function messageOf({
 }
 
 /** Sends one write to a collection as a dry run. Of the object, only memory limits are returned. */
-export async function sendDryRun(
+async function sendDryRun(
   client: ApiServerClient,
   collection: UpstreamRequest,
   write: DryRunRequest,

@@ -3,7 +3,6 @@ import {
   RequiredObjectFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  classifyAdmission,
   RawSet,
   replicaPod,
   templateOfRevision,
@@ -21,7 +20,6 @@ import { objectRequest } from '../http/objectRequest';
 import { parameterSchemas, parseRequest } from '../http/parameters';
 import { compareWithKeyring, configuredKeys, ReadObject } from './gossipKey';
 import { RequiredObject, requiredObjects } from './requiredObjects';
-import { sendDryRun } from './serveDryRun';
 
 const { cluster, namespace, objectName } = parameterSchemas;
 
@@ -40,7 +38,7 @@ const keyringSchema = z.object({
   dataDir: z.string().max(256).startsWith('/'),
 });
 
-/** A plan waits for this check, and an admission webhook has 10 s by default. */
+/** A plan waits for this check. */
 const TIMEOUT_MS = 15_000;
 const MAX_BYTES = 4 * 1024 * 1024;
 /** Further objects are reported as unknown. */
@@ -94,7 +92,7 @@ function describeObject(
   };
 }
 
-/** Checks whether a pod of one revision of a StatefulSet could start now. Changes nothing. */
+/** Checks the ConfigMaps, Secrets and gossip key that a pod of one revision needs. Changes nothing. */
 export async function servePodStart(
   context: GatewayContext,
   request: Request,
@@ -147,19 +145,6 @@ export async function servePodStart(
       () => unknown,
     );
   };
-  const checkAdmission = async (
-    body: object,
-  ): Promise<PodStartFacts['admission']> => {
-    if (request.query.skipAdmission === 'true') return { outcome: 'unknown' };
-    const { error } = await sendDryRun(
-      client,
-      await requestFor(REPAIR_RESOURCES.pods),
-      { verb: 'create', resource: 'pods', name: meta.name, body },
-    );
-    return error
-      ? { outcome: classifyAdmission(error.message), message: error.message }
-      : { outcome: 'admitted' };
-  };
   const event = { eventId: 'stateful-apps-repair-pod-start-check', meta };
   const facts = await withAudit(context, request, event, async () => {
     const pod = podOf(
@@ -167,12 +152,9 @@ export async function servePodStart(
       await read(REPAIR_RESOURCES.controllerrevisions, revision),
       revision,
     );
-    const [admission, objects] = await Promise.all([
-      checkAdmission(pod),
-      Promise.all(requiredObjects(pod.spec).map(check)),
-    ]);
+    const objects = await Promise.all(requiredObjects(pod.spec).map(check));
     const gossipKey = await checkGossipKey(pod.spec).catch(() => undefined);
-    return { revision, admission, objects, gossipKey } satisfies PodStartFacts;
+    return { revision, objects, gossipKey } satisfies PodStartFacts;
   });
   response.json(facts);
 }

@@ -178,19 +178,12 @@ export class RepairGatewayClient implements RepairGateway {
   async checkPodStart(
     { cluster, namespace, name }: AppRef,
     revision: string,
-    options?: Options & {
-      keyring?: Record<string, string>;
-      skipAdmission?: boolean;
-    },
+    options?: Options & { keyring?: Record<string, string> },
   ): Promise<PodStartFacts> {
     const answer = await this.#connection.requestObject(
       {
         ...gatewayRoute('repairPodStart', { cluster, namespace, name }),
-        query: {
-          revision,
-          skipAdmission: options?.skipAdmission,
-          ...options?.keyring,
-        },
+        query: { revision, ...options?.keyring },
         signal: withTimeout(options?.signal, OBJECT_TIMEOUT_MS),
       },
       MAX_RESULT_BYTES,

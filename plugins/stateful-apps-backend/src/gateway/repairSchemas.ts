@@ -2,10 +2,6 @@ import { z } from 'zod';
 
 export const podStartSchema = z.object({
   revision: z.string(),
-  admission: z.object({
-    outcome: z.enum(['admitted', 'rejected', 'unknown']),
-    message: z.string().optional(),
-  }),
   objects: z.array(
     z.object({
       kind: z.enum(['ConfigMap', 'Secret']),

@@ -149,6 +149,20 @@ it.each([
   },
 );
 
+const cpuQuota = each =>
+  `exceeded quota: cpu, requested: requests.cpu=${each}, used: requests.cpu=300m, limited: requests.cpu=300m`;
+
+it.each([
+  [{ repair: 'restart' }, cpuQuota('150m'), undefined],
+  [{ repair: 'restart' }, cpuQuota('200m'), 'CanStart'],
+  [{ repair: 'scale', replicas: 3 }, FULL, 'CanStart'],
+  [RESTART, FULL.replace('limited: pods=3', 'limited: pods=0'), 'CanStart'],
+])('%j under “%s” is refused by %s', async (request, cause, refusedBy) => {
+  const { cluster, plan } = open(WEB, request);
+  cluster.reject(/create pods/, cause);
+  expect((await plan()).refusedBy).toBe(refusedBy);
+});
+
 it('refuses a rescue pod for which the quota has no room', async () => {
   const { cluster, plan } = open('outage');
   cluster.reject(/create pods/, FULL);

@@ -58,10 +58,7 @@ export function withPodStart(
       if (!revision) return inputs;
       // Repairs may be disabled here. The plan then lists the start as not checked.
       const podStart = await gateway
-        .checkPodStart(inputs.ref, revision, {
-          keyring: keyringOf(inputs),
-          skipAdmission: true,
-        })
+        .checkPodStart(inputs.ref, revision, { keyring: keyringOf(inputs) })
         .catch(() => undefined);
       return podStart ? { ...inputs, podStart } : inputs;
     },

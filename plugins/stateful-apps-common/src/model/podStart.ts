@@ -16,12 +16,6 @@ export interface RequiredObjectFacts {
 export interface PodStartFacts {
   /** The ControllerRevision whose pod template was checked. */
   revision: string;
-  /** The result of a dry run of the pod's creation. */
-  admission: {
-    outcome: 'admitted' | 'rejected' | 'unknown';
-    /** The API server's message, unless the pod is admitted. */
-    message?: string;
-  };
   objects: RequiredObjectFacts[];
   /** Consul: whether the configured gossip key is the cluster's primary key. Absent if unknown. */
   gossipKey?: 'matches' | 'differs';

@@ -298,16 +298,14 @@ export interface RepairGateway {
   ): Promise<void>;
 
   /**
-   * Checks whether a pod of this revision of the StatefulSet could start now,
-   * with a dry run and a look at its ConfigMaps and Secrets. Changes nothing.
+   * Checks the ConfigMaps and Secrets that a pod of this revision of the
+   * StatefulSet needs. Changes nothing.
    */
   checkPodStart(
     app: AppRef,
     revision: string,
     options?: {
       signal?: AbortSignal;
-      /** Omits the dry run, for a caller that uses `dryRun`. */
-      skipAdmission?: boolean;
       /** A running Consul server, whose keyring is compared with the revision's gossip key. */
       keyring?: {
         pod: string;

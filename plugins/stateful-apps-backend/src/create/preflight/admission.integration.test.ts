@@ -11,25 +11,19 @@ jest.setTimeout(60_000);
 
 const ref = { cluster: 'one', namespace: 'course', name: 'app' };
 const manifests = buildApp(parseConsulInput(ref));
-const { spec } = manifests.objects.at(-1);
 let refusal;
 let stack;
 
-/** Every read returns an object that serves as both the StatefulSet and its revision. */
-const server = createServer(({ method }, response) => {
-  const [code, body] =
-    method === 'GET'
-      ? [200, { metadata: { name: 'app', uid: 'a' }, spec, data: { spec } }]
-      : refusal;
+const server = createServer((_, response) => {
+  const [code, body] = refusal;
   response.writeHead(code).end(JSON.stringify(body));
 });
 
 beforeAll(async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const feature = serviceAccountToken => ({
-    enabled: true,
-    clusters: [{ name: 'one', namespaces: ['course'], serviceAccountToken }],
-  });
+  const clusters = [
+    { name: 'one', namespaces: ['course'], serviceAccountToken: 'creating' },
+  ];
   stack = await startGateway({
     clusters: [
       {
@@ -40,10 +34,7 @@ beforeAll(async () => {
     ],
     config: {
       permission: { enabled: true },
-      statefulApps: {
-        create: feature('creating'),
-        repair: feature('repairing'),
-      },
+      statefulApps: { create: { enabled: true, clusters } },
     },
   });
 });
@@ -56,42 +47,25 @@ afterAll(async () => {
 const FORBIDDEN = 'pods "app-0" is forbidden:';
 
 it.each([
-  [403, `${FORBIDDEN} exceeded quota`, 'rejected', 'rejected'],
-  [403, `${FORBIDDEN} status unknown for quota`, 'rejected', 'rejected'],
-  [400, 'admission webhook "a" denied the request', 'rejected', 'rejected'],
-  [422, 'Pod "app-0" is invalid: spec', 'rejected', 'rejected'],
-  [
-    500,
-    'Internal error occurred: failed calling webhook',
-    'rejected',
-    'rejected',
-  ],
-  [
-    403,
-    'pods is forbidden: User "a" cannot create resource "pods"',
-    'unknown',
-    'unknown',
-  ],
-  [400, 'admission webhook "a" does not support dry run', 'unknown', 'unknown'],
-  [503, 'overloaded', 'unknown', 'unknown'],
-  [403, `${FORBIDDEN} error looking up service account`, 'rejected', 'unknown'],
-])(
-  'reads %d %s as %s in a plan, and as %s for a new app',
-  async (code, message, ...outcomes) => {
-    refusal = [code, { message }];
-    const { admission } = await stack.repairGateway.checkPodStart(
-      ref,
-      'app-1a',
-    );
-    const { pod } = await tryAdmission(stack.createGateway, {
-      ref,
-      manifests,
-      objects: [],
-      namespace: {},
-    });
-    expect([admission.outcome, pod.outcome]).toEqual(outcomes);
-  },
-);
+  [403, `${FORBIDDEN} exceeded quota`, 'rejected'],
+  [403, `${FORBIDDEN} status unknown for quota`, 'rejected'],
+  [400, 'admission webhook "a" denied the request', 'rejected'],
+  [422, 'Pod "app-0" is invalid: spec', 'rejected'],
+  [500, 'Internal error occurred: failed calling webhook', 'rejected'],
+  [403, 'pods is forbidden: User "a" cannot create resource "pods"', 'unknown'],
+  [400, 'admission webhook "a" does not support dry run', 'unknown'],
+  [503, 'overloaded', 'unknown'],
+  [403, `${FORBIDDEN} error looking up service account`, 'unknown'],
+])('reads %d %s as %s', async (code, message, outcome) => {
+  refusal = [code, { message }];
+  const { pod } = await tryAdmission(stack.createGateway, {
+    ref,
+    manifests,
+    objects: [],
+    namespace: {},
+  });
+  expect(pod.outcome).toBe(outcome);
+});
 
 it("leaves a named webhook's rejection open, unless it concerns the StatefulSet", async () => {
   refusal = [400, { message: 'admission webhook "a" denied the request' }];

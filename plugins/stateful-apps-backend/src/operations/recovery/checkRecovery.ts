@@ -53,7 +53,7 @@ export async function checkRecovery(
   const inputs = {
     ...(await leases.addTo(known, { repair: 'quorum' })),
     podStart: await repairGateway
-      .checkPodStart(known.ref, updateRevision, { skipAdmission: true })
+      .checkPodStart(known.ref, updateRevision)
       .catch(() => undefined),
   };
   const advised = advise(known).items.map(it => it.reason);

@@ -345,11 +345,19 @@ describe('add-storage', () => {
     await crashAt(id, calls[4] + 1);
     inputs.podStart = {
       revision: recorded.statefulSet.status.updateRevision!,
-      admission: { outcome: 'rejected', message: 'A LimitRange forbids it.' },
-      objects: [],
+      objects: [
+        {
+          kind: 'Secret',
+          name: 'login',
+          isInEnvironment: true,
+          state: 'missing',
+        },
+      ],
     };
     const backend = start();
-    expect(await stalled(id)).toMatch(/is blocked: .*A LimitRange forbids it/);
+    expect(await stalled(id)).toMatch(
+      /is blocked: .*Secret login does not exist/,
+    );
     delete inputs.podStart;
     expectMoved(await rig.ended(id));
     await rig.stop(backend);

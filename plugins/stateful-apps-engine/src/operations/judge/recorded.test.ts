@@ -51,9 +51,6 @@ describe('plans for recorded hazards', () => {
       /merged/,
     ],
     ['secret-key-renamed', RESTART, 'CanStart', /login has no key password/],
-    ['pod-security', RESTART, 'CanStart', /violates PodSecurity/],
-    ['quota-lowered', restartPod(0), 'CanStart', /exceeded quota: pods/],
-    ['quota-full', scale(2), 'CanStart', /exceeded quota: pods/],
     ['datacenter-changed', RESTART, 'CanStart', /datacenter other/],
     ['data-dir-moved', RESTART, 'CanStart', /start as an empty cluster/],
     ['service-deleted', scale(3), 'CanStart', /Service consul does not exist/],
@@ -77,7 +74,6 @@ describe('plans for recorded hazards', () => {
       ['save-snapshot', 'delete-claim', 'delete-pods', 'await'],
     ],
     ['claim-terminating', restartPod(0), ['evict', 'await']],
-    ['quota-full', restartPod(0), ['evict', 'await']],
     ['quota-blocked', scale(2), ['change-set', 'await']],
   ])('%s allows %j', (name, request, expected) => {
     expect(actionsOf(readRecording(name), request)).toEqual(expected);
@@ -158,7 +154,7 @@ describe('a PodDisruptionBudget', () => {
 
 describe('the start of a new pod', () => {
   it('is checked only for plans that start one', () => {
-    const inputs = readRecording('quota-full');
+    const inputs = readRecording('secret-key-renamed');
     const { updateRevision } = inputs.statefulSet.status;
     expect(revisionToStart(inputs, RESTART)).toBe(updateRevision);
     expect(revisionToStart(inputs, scale(0))).toBeUndefined();

@@ -56,24 +56,6 @@ describe('a force-delete', () => {
   });
 });
 
-describe('a replacement under a quota', () => {
-  it.each([
-    ['150m', 'pass'],
-    ['200m', 'fail'],
-  ])('with %s for each of two pods in 300m: %s', (cpu, outcome) => {
-    const { inputs } = healthy('another app');
-    inputs.podStart = {
-      revision: inputs.statefulSet.status.updateRevision!,
-      objects: [],
-      admission: {
-        outcome: 'rejected',
-        message: `exceeded quota: cpu, requested: requests.cpu=${cpu}, used: requests.cpu=300m, limited: requests.cpu=300m`,
-      },
-    };
-    expect(guardOf(inputs, RESTART, 'CanStart')?.outcome).toBe(outcome);
-  });
-});
-
 describe('a crash loop', () => {
   it('does not refuse a scale-up', () => {
     const app = healthy('another app');

@@ -180,7 +180,6 @@ export const HAZARDS = {
   deleteConfigMap({ inputs, truth }: GeneratedApp) {
     inputs.podStart = {
       revision: inputs.statefulSet.status.updateRevision!,
-      admission: { outcome: 'admitted' },
       objects: [
         {
           kind: 'ConfigMap',

@@ -22,17 +22,13 @@ function unreadFacts(context: AssessContext, round: Round): string[] {
       "Whether a new pod's ConfigMaps and Secrets exist: the repair credential could not check that.",
     ];
   }
-  const { admission, objects } = facts;
-  const unread = objects
+  const unread = facts.objects
     .filter(({ state }) => state === 'unknown')
     .map(({ kind, name }) => `${kind} ${name}`);
+  if (unread.length === 0) return [];
   return [
-    admission.outcome === 'unknown' &&
-      admission.message &&
-      `Whether the API server admits a new pod: ${asSentence(admission.message)}`,
-    unread.length > 0 &&
-      `${listNames(unread)}, which a new pod requires: the repair credential cannot read ${unread.length > 1 ? 'them' : 'it'}. ${grantFix('repair-checks', context.inputs.ref)}.`,
-  ].flatMap(sentence => sentence || []);
+    `${listNames(unread)}, which a new pod requires: the repair credential cannot read ${unread.length > 1 ? 'them' : 'it'}. ${grantFix('repair-checks', context.inputs.ref)}.`,
+  ];
 }
 
 /** What a new pod reads that no running pod has started with. */

@@ -1,5 +1,4 @@
 import {
-  asSentence,
   GuardResult,
   listNames,
   PodStartFacts,
@@ -14,7 +13,6 @@ import { isReady } from '../../../status/identityState';
 import { getsNewestTemplate } from '../../../status/rollout/replacement';
 import { identityVolumes } from '../../../status/volumes/dataLocation';
 import { NEW_REVISION } from '../../steps/effects';
-import { fitsAsReplacement } from '../../steps/writes/quotas';
 import { Round } from '../Round';
 
 /** Why a new pod would not start or not join, and how to fix that. */
@@ -119,32 +117,6 @@ function failedMount(
     };
   }
   return undefined;
-}
-
-/** Only a gateway that predates the dry runs of a plan's writes reports this. */
-function rejectedPod(
-  context: AssessContext,
-  round: Round,
-): Blocker | undefined {
-  const { outcome, message = '' } =
-    startFactsOf(context, round)?.admission ?? {};
-  if (outcome !== 'rejected') return undefined;
-  const isReplacement = round.started.every(({ pod }) => pod);
-  const revisions = revisionsOf(context, round);
-  const alike = context.slots.filter(
-    ({ role, pod, ordinal }) =>
-      role === 'replica' &&
-      pod &&
-      revisions.includes(round.revision ?? nextRevision(context.set, ordinal)),
-  );
-  if (isReplacement && fitsAsReplacement(message, alike.length))
-    return undefined;
-  return {
-    sentence: `The API server would reject a new pod: ${asSentence(message)} Fix that first.`,
-    evidence: [
-      evidence(`StatefulSet/${context.set.name}`, 'dry run of a pod', message),
-    ],
-  };
 }
 
 /** Waiting reasons that the pod template causes, and not one replica's data. */
@@ -263,7 +235,6 @@ export function findStartBlocker(
   return (
     missingObject(context, round) ??
     failedMount(context, round) ??
-    rejectedPod(context, round) ??
     failingSibling(context, round) ??
     missingStorageClass(context, round) ??
     unusableSource(context, round)

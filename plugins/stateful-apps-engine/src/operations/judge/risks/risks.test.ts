@@ -420,7 +420,6 @@ describe('a changed gossip key', () => {
       ...inputs,
       podStart: {
         revision: status.updateRevision,
-        admission: { outcome: 'admitted' },
         objects: [secret],
         gossipKey,
       },
