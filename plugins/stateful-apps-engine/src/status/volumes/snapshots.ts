@@ -1,6 +1,7 @@
 import {
   appUidOf,
   ClaimFacts,
+  memoize,
   namedClaims,
   ordinalOfClaim,
   SnapshotsView,
@@ -84,19 +85,20 @@ export function newestFirst(
 }
 
 /** The snapshots that the app's owner can restore now, newest first. */
-export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
-  return newestFirst(context.inputs.snapshots?.items ?? []).filter(
-    it => it.isReady && !it.deletionTimestamp && !isForeign(context, it),
-  );
-}
+export const usableSnapshots = memoize(
+  (context: AssessContext): readonly VolumeSnapshotFacts[] =>
+    newestFirst(context.inputs.snapshots?.items ?? []).filter(
+      it => it.isReady && !it.deletionTimestamp && !isForeign(context, it),
+    ),
+);
 
 /** The usable snapshots that may be suggested: all but those whose data a restore has replaced. */
-export function currentSnapshots(
-  context: AssessContext,
-): VolumeSnapshotFacts[] {
-  const restores = knownRestores(context.inputs);
-  return usableSnapshots(context).filter(it => !isSuperseded(restores, it));
-}
+export const currentSnapshots = memoize(
+  (context: AssessContext): readonly VolumeSnapshotFacts[] => {
+    const restores = knownRestores(context.inputs);
+    return usableSnapshots(context).filter(it => !isSuperseded(restores, it));
+  },
+);
 
 /** The newest ready snapshot of these PVCs that `usableSnapshots` omits as foreign. */
 export function findForeignSnapshot(

@@ -143,7 +143,7 @@ export function restoresOfLosses(
   losses: readonly Loss[],
 ): ToolRestore[] {
   const { inputs, set, now } = context;
-  if (!inputs.velero) return [];
+  if (!inputs.velero || losses.length === 0) return [];
   const lost = losses.map(({ name, ordinal, at, claim }): LostClaim => {
     const former = inputs.replacedClaims?.find(it => it.uid === claim?.uid);
     const pods = inputs.pods.filter(pod =>
