@@ -116,13 +116,12 @@ export class RecoveryChecks {
     for (;;) {
       await sleep(clock, PAUSE_MS, signal);
       if (signal.aborted) return;
-      const [next] = this.covered()
-        .filter(({ view }) => !busy.has(view.ref.cluster))
-        .map(record => ({ view: record.view, dueAt: this.#dueAt(record) }))
-        .filter(
-          it => it.dueAt <= clock.elapsed() && !whyNoRecoveryCheck(it.view),
-        )
-        .sort((a, b) => a.dueAt - b.dueAt);
+      const next = this.#nextDue(
+        this.covered().filter(
+          ({ view }) =>
+            !busy.has(view.ref.cluster) && !whyNoRecoveryCheck(view),
+        ),
+      );
       if (!next) continue;
       const { ref } = next.view;
       busy.add(ref.cluster);
@@ -137,12 +136,23 @@ export class RecoveryChecks {
     }
   }
 
-  /** A changed app comes before those that a start of the backend has left unchecked. */
-  #dueAt(record: AppRecord): number {
-    const { ref } = record.view;
-    const last = this.#attempts.get(stringifyAppRef(ref));
-    if (!last) return -1;
-    if (last.fingerprint !== fingerprintOf(record)) return -2;
+  /** A changed app comes first, then one that is unchecked since the backend's start, then the most overdue. */
+  #nextDue(records: AppRecord[]): AppRecord | undefined {
+    let unchecked: AppRecord | undefined;
+    const due = [];
+    for (const record of records) {
+      const { ref } = record.view;
+      const last = this.#attempts.get(stringifyAppRef(ref));
+      if (!last) unchecked ??= record;
+      else if (last.fingerprint !== fingerprintOf(record)) return record;
+      else due.push({ record, at: this.#dueAt(ref, last) });
+    }
+    const [first] = due.sort((a, b) => a.at - b.at);
+    const isOverdue = first && first.at <= this.options.clock.elapsed();
+    return unchecked ?? (isOverdue ? first.record : undefined);
+  }
+
+  #dueAt(ref: AppRef, last: Attempt): number {
     const isSettled =
       !last.hasFailed &&
       this.options.results

@@ -78,7 +78,12 @@ async function createPods(
   return refusal;
 }
 
-/** If any pod was refused, the plan places all volumes, so that the scheduler picks no node twice. */
+/**
+ * Creates the staging PVC of one swap.
+ *
+ * @param refusal - Why any staging pod was refused. Each PVC then takes its node
+ * from the plan, because the scheduler could pick a node that the plan gave to another.
+ */
 async function createClaim(
   context: ActionContext,
   { source, staging, fallbackNode, pod }: VolumeSwap,

@@ -1,4 +1,5 @@
 import {
+  AppInputs,
   FailureMode,
   hasTrait,
   majorityOf,
@@ -99,6 +100,18 @@ function wasOpen(
   );
 }
 
+/** Whether missing ACL tokens can be all that prevents this plugin's access. */
+function mayLackTokens({
+  statefulSet,
+  probes,
+  probingOff,
+}: AppInputs): boolean {
+  if (statefulSet.app.consul?.acl === false || probingOff) return false;
+  return [...probes.values()].every(({ errors }) =>
+    errors.every(it => !OWN_ACCESS_ERRORS.has(it.kind)),
+  );
+}
+
 /** The outage that a quorum repair or a restore resolves. A new outage after the step that ends it is not included. */
 function outageReasons(
   run: RepairRun,
@@ -134,14 +147,11 @@ function outageReasons(
     if (!isRebuilding) reasons.push('OutdatedDataLead');
   }
   // An empty server resolves no ACL token without a leader, and a rebuilt cluster knows none before its restore.
+  const tokensReturnWith = isRebuilding ? (restore ?? election) : election;
   if (
     isRecovery(run) &&
-    inputs.statefulSet.app.consul?.acl !== false &&
-    wasOpen((isRebuilding && restore) || election, now) &&
-    [...inputs.probes.values()].every(({ errors }) =>
-      errors.every(it => !OWN_ACCESS_ERRORS.has(it.kind)),
-    ) &&
-    !inputs.probingOff
+    wasOpen(tokensReturnWith, now) &&
+    mayLackTokens(inputs)
   )
     reasons.push('AccessPrevented');
   return reasons;
