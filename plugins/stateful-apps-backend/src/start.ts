@@ -26,6 +26,7 @@ import {
   createAlerts,
   startNotifications,
 } from './notifications/createNotifications';
+import { DatabaseRepairJournal } from './operations/journal/DatabaseRepairJournal';
 import { startRepairs } from './operations/startRepairs';
 import { withVolumeFacts } from './operations/volumes/withVolumeFacts';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
@@ -68,6 +69,7 @@ export async function start(
   const activities = new RepairActivity(core.knex);
   const alerts = createAlerts({
     ...core,
+    journal: new DatabaseRepairJournal(core.knex),
     reportOf: record => statuses.reportOf(record),
     wasTurnedOff: record => activities.hasTurnedOffSchedule(record),
   });

@@ -249,6 +249,7 @@ export {
   type RepairStrategy,
   type RepairsView,
   type RepairWait,
+  type RunStatement,
   type ReplacementView,
   type RequiredObjectFacts,
   type ResourceFreshness,

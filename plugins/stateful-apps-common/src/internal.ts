@@ -241,11 +241,11 @@ export * from './operations/offerRepairs';
 /** @internal */
 export * from './operations/offerVolumeOperations';
 /** @internal */
-export * from './operations/pastLoss';
-/** @internal */
 export * from './operations/progress';
 /** @internal */
 export * from './operations/recoveryGuide';
+/** @internal */
+export * from './operations/statements';
 /** @internal */
 export * from './operations/templates';
 /** @internal */

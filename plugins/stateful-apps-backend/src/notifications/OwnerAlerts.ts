@@ -1,5 +1,9 @@
 import { parseEntityRef } from '@backstage/catalog-model';
-import { FailureMode } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  FailureMode,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
   entityPaths,
@@ -63,6 +67,7 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
       table: AlertTable;
       owners: Pick<AppOwners, 'load' | 'of' | 'recipientsOf'>;
       timelines?: Pick<TimelineStore, 'list'>;
+      journal?: { list(ref: AppRef): Promise<RepairRun[]> };
       /** Whether one alert to the administrators stands for the failing backups of all apps. */
       isCovered(): boolean;
       /** Whether a user has turned the app's schedule off through this plugin. */
@@ -151,9 +156,16 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
     const { items: timeline = [] } =
       (await this.options.timelines?.list(view.ref, { limit: MAX_ENTRIES })) ??
       {};
+    const runs = await this.options.journal?.list(view.ref);
     return this.#messageOf(
       last,
-      recoveryNotice(last.notice!, { told, alertedAt: at, timeline, set }),
+      recoveryNotice(last.notice!, {
+        told,
+        alertedAt: at,
+        timeline,
+        runs,
+        set,
+      }),
     );
   }
 

@@ -17,7 +17,7 @@ type Options = Pick<
   Pick<ConstructorParameters<typeof AppCases>[0], 'reportOf'> &
   Pick<
     ConstructorParameters<typeof OwnerAlerts>[0],
-    'owners' | 'timelines' | 'wasTurnedOff'
+    'owners' | 'timelines' | 'journal' | 'wasTurnedOff'
   > &
   Pick<ConstructorParameters<typeof AdminAlerts>[0], 'owners'>;
 

@@ -20,6 +20,7 @@ import {
 import {
   AppInputs,
   appUidOf,
+  CodedPlan,
   findOperation,
   formatAppName,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -108,7 +109,7 @@ export class DefaultRepairService implements RepairService {
     request: RepairRequest,
     call: RepairCall,
   ): Promise<RepairPlanView> {
-    const plan = await this.#planNow(ref, request, call);
+    const { codes: _, ...plan } = await this.#planNow(ref, request, call);
     const missingAccess = await this.#missingAccess(ref, request, plan);
     return {
       ...plan,
@@ -130,13 +131,14 @@ export class DefaultRepairService implements RepairService {
     // with it the plan.
     const before = await this.options.journal.find(ref, id);
     if (before) return requireSameApproval(before, approved);
-    const plan = await this.#approvedPlan(ref, approval, call);
+    const { codes, ...plan } = await this.#approvedPlan(ref, approval, call);
     const run: RepairRun = {
       id,
       ref,
       setUid: appUidOf(this.options.apps.record(ref).statefulSet),
       request,
       plan,
+      ...codes,
       state: 'running',
       steps: plan.steps.map(() => ({ notes: [] })),
       approvedBy,
@@ -253,7 +255,7 @@ export class DefaultRepairService implements RepairService {
     ref: AppRef,
     approval: RepairApproval,
     call: RepairCall,
-  ): Promise<RepairPlan> {
+  ): Promise<CodedPlan> {
     const { clock, auth, repairGateway, apps } = this.options;
     const plan = await this.#planNow(ref, approval.request, call, true);
     const name = formatAppName(ref);
@@ -283,7 +285,7 @@ export class DefaultRepairService implements RepairService {
     request: RepairRequest,
     call: RepairCall,
     isApproval = false,
-  ): Promise<RepairPlan> {
+  ): Promise<CodedPlan> {
     const { apps } = this.options;
     // Apps with a viewer are probed more often.
     this.options.viewers.touch(ref);

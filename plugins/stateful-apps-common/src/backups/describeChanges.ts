@@ -56,6 +56,3 @@ export const AUTH_METHOD_ADVICE =
 /** A server keeps its former trust domain for up to ten minutes. */
 export const CA_ADVICE =
   'The backup has another service mesh CA. Servers and auto-encrypt clients may need a restart after the restore. Restart them one at a time if they report "different trust domain" or a rejected certificate.';
-
-export const VAULT_DELETED =
-  "The backup lacks Vault's data, so that data is deleted.";

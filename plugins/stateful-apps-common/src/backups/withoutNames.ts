@@ -18,10 +18,11 @@ export function withoutNames({
   records,
 }: RestoreChanges): RestoreChanges {
   return {
-    warnings: warnings.map(({ code, message, count }) => ({
+    warnings: warnings.map(({ code, message, count, isDataDeleted }) => ({
       code,
       message,
       count,
+      ...(isDataDeleted && { isDataDeleted }),
     })),
     keys,
     records: records.map(({ type, title, totals }) => ({

@@ -44,6 +44,7 @@ export interface RepairNote {
    * - `backup-refused`: the backup failed verification, or Consul refused it.
    * - `retrying`: an attempt did not finish the step, and is repeated.
    * - `obstacle`: while this is its last note, the step cannot continue without an operator.
+   * - `obstacle-gone`: that obstacle is no longer reported.
    * - `pods-lost`: pods were deleted while their StatefulSet was recreated.
    * @remarks `type: string`
    */
@@ -64,6 +65,7 @@ export interface RepairNote {
     | 'backup-refused'
     | 'retrying'
     | 'obstacle'
+    | 'obstacle-gone'
     | 'pods-lost';
   /** Set if the note describes data that the step loses. */
   isLoss?: true;
@@ -96,6 +98,13 @@ export interface RepairStepRun {
   notes: RepairNote[];
 }
 
+/** A note or a loss, which the plugin words when it shows a run. Any release can add codes. @public */
+export interface RunStatement {
+  code: string;
+  /** Never the name of a key, a token or a service. */
+  values?: { [name: string]: string };
+}
+
 /** An approved repair, as stored in the journal. @public */
 export interface RepairRun {
   /** @remarks `format: uuid` */
@@ -109,6 +118,10 @@ export interface RepairRun {
   state: RepairState;
   /** How the repair ended, or what it is waiting for. */
   why?: string;
+  /** The plan's `notes` as codes. Can be absent if all are plain text. */
+  notes?: RunStatement[];
+  /** The losses that have a code: those that a restore accepts, and those that `why` reports. */
+  losses?: RunStatement[];
   /** One for each step of the plan. */
   steps: RepairStepRun[];
   /** Entity ref of the user who approved it. */
@@ -229,7 +242,7 @@ export interface RepairBackupsView {
  * effect. Remove what it prepared, such as `peers.json` on each server. The
  * step then counts as failed and never started: `startedAt` is removed, and its
  * last note is `why`. If it did have an effect, nothing is removed.
- * - `end`: the repair is over.
+ * - `end`: the repair is over. `losses` has the codes of what `why` reports.
  */
 export type RepairMove =
   | { move: 'do'; step: number; why?: string }
@@ -242,7 +255,12 @@ export type RepairMove =
       isOpenEnded?: boolean;
     }
   | { move: 'take-back'; step: number; why: string }
-  | { move: 'end'; state: Exclude<RepairState, 'running'>; why: string };
+  | {
+      move: 'end';
+      state: Exclude<RepairState, 'running'>;
+      why: string;
+      losses?: RunStatement[];
+    };
 
 /** Response of `GET /activity`: the operations of all apps. @public */
 export interface ActivityView {

@@ -33,6 +33,8 @@ export interface RestoreWarning {
    * @remarks `maxItems: 100`
    */
   names?: string[];
+  /** With `vault`: set if the backup lacks Vault's data. */
+  isDataDeleted?: true;
 }
 
 /** @public */

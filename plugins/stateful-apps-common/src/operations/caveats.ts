@@ -2,22 +2,12 @@ import {
   AUTH_METHOD_ADVICE,
   CA_ADVICE,
   counted,
-  VAULT_DELETED,
 } from '../backups/describeChanges';
 import { listNames } from '../lib/format';
 import { RepairRun, RestoreWarning } from '../model';
 import { knownLosses } from './lossOfRun';
-import { changedNoKey, describePastLoss } from './pastLoss';
-
-export const OUTAGE = 'The app is down until a new pod is ready.';
-
-export const PAUSE =
-  'With two replicas, writes may pause during a restart, unless a third voter runs elsewhere.';
-
-/** Whether a note is about an outage that ends with the run. Stored notes have no code. */
-export function endsWithRun(note: string): boolean {
-  return note === OUTAGE || note.endsWith(PAUSE);
-}
+import { changedNoKey } from './progress';
+import { findLoss, inPast } from './statements';
 
 export type ByWarning = Partial<Record<RestoreWarning['code'], string>>;
 
@@ -59,11 +49,11 @@ const EFFECTS: Record<Exclude<RestoreWarning['code'], 'ca-changes'>, string> = {
 /** What a completed restore's warnings turned into, and the tasks that follow. */
 export function describeEffects({ changes, plan }: RepairRun): string[] {
   return (changes?.warnings ?? []).flatMap(
-    ({ code, message, count, names = [] }) => {
+    ({ code, message, count, names = [], isDataDeleted }) => {
       // The number of CA roots means nothing to a reader.
       if (code === 'ca-changes') return [CA_ADVICE];
       // A newer backend may have stored a code that this release lacks.
-      const effect = message.includes(VAULT_DELETED)
+      const effect = isDataDeleted
         ? "Vault's data that the backup lacked was deleted. Affected"
         : (EFFECTS[code] ?? `${message} Affected`);
       const task = workOf(plan)[code] ?? REVIEWS[code];
@@ -72,22 +62,20 @@ export function describeEffects({ changes, plan }: RepairRun): string[] {
   );
 }
 
-export const UNREPLICATED = 'that only the lost servers had are lost.';
-
 /** The part of the accepted loss that a completed run's result omits. */
 function remainingLoss(run: RepairRun): string[] {
-  const { request, why = '' } = run;
+  const { request } = run;
   const { loss } = run.plan;
   if (!loss || changedNoKey(run)) return [];
   if (request.repair === 'restore')
-    return [describePastLoss(run, request) ?? loss.sentence];
+    return [inPast(run, run.losses)?.join(' ') ?? loss.sentence];
   // The results of these operations name the emptied volume.
   if (
     loss.hasOtherCopy &&
     ['refresh-volume', 'recreate-claim'].includes(request.repair)
   )
     return [];
-  if (!why.includes(UNREPLICATED)) return [loss.sentence];
+  if (!findLoss(run, 'unreplicated')) return [loss.sentence];
   const { isSurvivorStale, openServices: open } = loss;
   const through = open?.length ? ` to Service ${listNames(open)}` : '';
   return [
@@ -119,9 +107,10 @@ export function caveatsOfRun(run: RepairRun): string[] {
       // The result of a restore says whether memory ran out.
       .filter(it => it.code !== 'LowMemory' || run.request.repair !== 'restore')
       .map(it => it.sentence),
-    ...notes.filter(it => !endsWithRun(it)),
+    ...(inPast(run, run.notes) ?? notes),
     ...followUp,
   ];
+  // This drops only a sentence that is already shown word for word.
   return sentences.filter(
     (sentence, at) =>
       ![why, ...sentences.slice(0, at)].some(it => it.includes(sentence)),

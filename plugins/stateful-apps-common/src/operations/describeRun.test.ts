@@ -54,9 +54,7 @@ it('ends a quorum repair with what was recovered and what was lost', () => {
 it('has caveats only if the result omits them', () => {
   const run = ranUntil(plan.steps.length - 1, { state: 'done' });
   run.plan = { ...plan, followUp: ['Resume the sync.'] };
-  expect(caveatsOfRun({ ...run, why: nextMove(run, undefined).why })).toEqual(
-    [],
-  );
+  expect(caveatsOfRun({ ...run, ...nextMove(run, undefined) })).toEqual([]);
   const risks = [{ code: 'FieldManaged', sentence: 'Helm reverts it.' }];
   run.plan = { ...plan, risks, notes: ['Set the size.'] };
   expect(caveatsOfRun({ ...run, why: 'All servers vote.' })).toEqual([

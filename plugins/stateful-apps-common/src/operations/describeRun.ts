@@ -7,10 +7,21 @@ import {
   RepairRequest,
   RepairRun,
   RepairState,
+  RestoreRequest,
 } from '../model';
 import { describeGivenUp, lossOfRun } from './lossOfRun';
-import { describeSelection } from './pastLoss';
 import { startedChanges } from './progress';
+
+export type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
+
+/** What a restore replaces, as the object of a sentence. It names no key, because every viewer reads it. */
+export function describeSelection({ keys, prefix }: Selection): string {
+  if (prefix?.endsWith('/')) return 'the keys under the selected prefix';
+  if (prefix !== undefined)
+    return 'all keys that start with the selected prefix';
+  if (keys === undefined) return 'all data';
+  return keys.length === 1 ? 'the selected key' : `${keys.length} keys`;
+}
 
 /** Names a request as a lower-case verb phrase, such as "scale to 5 replicas". */
 export function nameRepair(

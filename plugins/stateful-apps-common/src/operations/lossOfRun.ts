@@ -1,11 +1,7 @@
 import { listNames } from '../lib/format';
 import { RepairPlan, RepairRun } from '../model';
-import { changedNoKey } from './pastLoss';
-import { isForwardOnly, stepOf } from './progress';
-
-/** In the result of a repair whose best survivor lost its data after it was saved. */
-export const SAVED_COPY_IS_NEWEST =
-  "The newest copy is now among this repair's backups, which you can download below its steps.";
+import { changedNoKey, isForwardOnly, stepOf } from './progress';
+import { findLoss, inPast } from './statements';
 
 /**
  * Describes what a repair is known to have lost. The plan's loss becomes real
@@ -19,8 +15,8 @@ export function lossOfRun(run: RepairRun): string {
     ? isForwardOnly(run)
     : steps.some(({ startedAt }) => startedAt);
   if (!isDecided) {
-    if (run.why?.includes(SAVED_COPY_IS_NEWEST))
-      return `The most up-to-date server lost its data during the repair. ${SAVED_COPY_IS_NEWEST}`;
+    const survivor = findLoss(run, 'survivor-lost');
+    if (survivor) return inPast(run, [survivor])![0];
     const givenUp = describeGivenUp(run);
     if (givenUp) return `${givenUp} It changed no surviving server.`;
     return state === 'running'

@@ -60,3 +60,10 @@ export function stepOf(
     plan.steps.findIndex(({ action }) => action && types.includes(action.type))
   ];
 }
+
+/** Whether a restore of selected keys wrote and deleted none. */
+export function changedNoKey({ steps }: RepairRun): boolean {
+  return steps.some(({ notes }) =>
+    notes.some(it => it.code === 'keys-unchanged'),
+  );
+}

@@ -1,6 +1,6 @@
 import { hasHiddenNames } from '../backups/withoutNames';
 import { RepairRun, RestoreRequest } from '../model';
-import { changedNoKey } from './pastLoss';
+import { changedNoKey } from './progress';
 
 /**
  * The request that undoes a finished restore, if the restore has a safety

@@ -5,7 +5,6 @@ import {
   KeySelection,
   RecordChanges,
   RestoreWarning,
-  VAULT_DELETED,
 } from '../common';
 import { changes } from './diff';
 import { SnapshotState } from './SnapshotState';
@@ -63,11 +62,13 @@ function vault({ backup, live, selection = {} }: Comparison): RestoreWarning {
       (path.startsWith(prefix) || prefix.startsWith(path)),
   );
   const isDeleted = paths.some(path => !backup.vaultPaths.includes(path));
-  return warning(
+  const found = warning(
     'vault',
-    `Vault stores its data here. Stop all Vault servers before the restore. Afterwards, start Vault and unseal it with the keys that were valid at the time of the backup.${isDeleted ? ` ${VAULT_DELETED}` : ''}`,
+    'Vault stores its data here. Stop all Vault servers before the restore. Afterwards, start Vault and unseal it with the keys that were valid at the time of the backup.',
     paths,
   );
+  const message = `${found.message} The backup lacks Vault's data, so that data is deleted.`;
+  return isDeleted ? { ...found, message, isDataDeleted: true } : found;
 }
 
 /** The names and the number of the access records with one of these changes. */

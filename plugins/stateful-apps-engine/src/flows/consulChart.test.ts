@@ -21,6 +21,7 @@ import { assessApp } from '../status/assessApp';
 import {
   chartAccessFix,
   consulAccessStep,
+  EMPTY_CLUSTER_FIX,
   emptyClusterFix,
 } from '../status/consul/chartAccess';
 import { bootstrapTokenStep, rerunJobStep } from '../status/consul/helmChart';
@@ -109,7 +110,7 @@ describe('the bootstrapToken step', () => {
     ['a survivor', false, () => asChart(quorumLostInputs())],
   ])('with %s is shown: %s', (_, isShown, load) => {
     const inputs = load();
-    const obstacle = bootstrapTokenStep(inputs.statefulSet);
+    const obstacle = EMPTY_CLUSTER_FIX;
     inputs.recovery = {
       scenarios: [{ scenario: 'all-lost', outcome: 'blocked', obstacle }],
     };
@@ -153,19 +154,9 @@ describe('the bootstrapToken step', () => {
     expect(held(asChart(quorumLostInputs()))).toMatch(/^Do not replace/);
   });
 
-  it.each([
-    [
-      'for empty servers',
-      () => bootstrapTokenStep(healthy().statefulSet, { areAllEmpty: true }),
-    ],
-    [
-      'by 0.7.0',
-      () =>
-        `Set the chart value ${VALUE}, which must name the Secret of the existing bootstrap token. While the servers have a leader or are all empty, run \`helm upgrade mesh\`. This replaces the servers; see dist-packages/docs/consul-access.md.`,
-    ],
-  ])('is paced in a recovery check that was stored %s', (_, stored) => {
+  it('is paced in a recovery check, whose obstacle keeps its other sentences', () => {
     const inputs = healthy();
-    const obstacle = `Before. ${stored()} After.`;
+    const obstacle = `Before. ${EMPTY_CLUSTER_FIX} After.`;
     inputs.recovery = {
       scenarios: [{ scenario: 'all-lost', outcome: 'blocked', obstacle }],
     };

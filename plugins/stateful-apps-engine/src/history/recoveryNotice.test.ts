@@ -30,6 +30,9 @@ function recovery(reason: string, entries: TimelineEntry[], accepted?: number) {
       told: `needs-person ${reason}`,
       alertedAt: at(21),
       timeline: [...entries].reverse(),
+      runs: [
+        { request: { repair: 'quorum' }, ref: { name: 'kv' }, endedAt: at(22) },
+      ],
       set: {
         annotations: accepted
           ? { [ANNOTATION_ACCEPTED_LOSS]: at(accepted) }
@@ -64,12 +67,12 @@ describe('a recovery', () => {
 
   it('names a run that stopped waiting, without its outdated instructions', () => {
     const stopped = {
-      ...done(22, 'Quorum repair: action required. Add 2 nodes.'),
+      ...done(22, 'In any wording: add 2 nodes.'),
       reason: 'RepairNeedsPerson',
     };
     const entries = [status(20, 'QuorumLost'), stopped, status(30, 'Healthy')];
     expect(recovery('QuorumLost', entries).description).toBe(
-      `At ${at(20)}: It is QuorumLost. Quorum repair: ended unfinished at ${at(22)}. Check its remaining steps in History. Now: Healthy.`,
+      `At ${at(20)}: It is QuorumLost. Recover from quorum loss: ended unfinished at ${at(22)}. Check its remaining steps in History. Now: Healthy.`,
     );
   });
 

@@ -3,8 +3,10 @@ import {
   FAILURE_MODES,
   FailureMode,
   hasTrait,
+  RepairRun,
   StatefulSetFacts,
   TimelineEntry,
+  titleOfRun,
   wholeSeconds,
 } from '../common';
 import { Notice } from '../notifications/Finding';
@@ -16,6 +18,8 @@ interface Incident {
   alertedAt?: string;
   /** The app's timeline, newest first. */
   timeline: readonly TimelineEntry[];
+  /** The app's newest runs. */
+  runs?: readonly RepairRun[];
   set: Pick<StatefulSetFacts, 'annotations'>;
 }
 
@@ -38,16 +42,19 @@ function entriesOf({ told, alertedAt, timeline }: Incident): TimelineEntry[] {
 }
 
 /** An unfinished run may have done most of the work. Its instructions are outdated by now. */
-function describeUnfinished(entries: readonly TimelineEntry[]): string {
-  const run = entries.find(it => it.reason === 'RepairNeedsPerson');
-  if (!run) return 'It ended without an operation of this plugin.';
-  const [title] = run.sentence.split(': action required.');
-  return `${title}: ended unfinished at ${wholeSeconds(run.at)}. Check its remaining steps in History.`;
+function describeUnfinished(
+  entries: readonly TimelineEntry[],
+  runs: Incident['runs'],
+): string {
+  const end = entries.find(it => it.reason === 'RepairNeedsPerson');
+  if (!end) return 'It ended without an operation of this plugin.';
+  const run = runs?.find(it => it.endedAt === end.at);
+  return `${run ? titleOfRun(run) : 'An operation'}: ended unfinished at ${wholeSeconds(end.at)}. Check its remaining steps in History.`;
 }
 
 /** A restore sets the annotation too, so only a later one is an operator's. */
 function describeEnd(
-  { set }: Incident,
+  { set, runs }: Incident,
   cause: TimelineEntry | undefined,
   run: TimelineEntry | undefined,
   wasLost: boolean,
@@ -59,7 +66,7 @@ function describeEnd(
     ...[run, cause].flatMap(it => (it ? Date.parse(wholeSeconds(it.at)) : [])),
   );
   const isAccepted = wasLost && (run ? accepted > last : accepted >= last);
-  if (!run && !isAccepted) return [describeUnfinished(entries)];
+  if (!run && !isAccepted) return [describeUnfinished(entries, runs)];
   return [
     ...(run ? [run.sentence] : []),
     ...(isAccepted

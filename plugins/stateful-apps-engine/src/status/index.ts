@@ -2,6 +2,7 @@ export { type Assessment, assessWithClock } from './assessApp';
 export * from './causes/sightings';
 export {
   chartAccessFix,
+  EMPTY_CLUSTER_FIX,
   emptyClusterFix,
   lastRecoveryCheck,
 } from './consul/chartAccess';

@@ -109,9 +109,10 @@ export async function checkRestorePath(
 export function obstacleIn(
   error: unknown,
   inputs: AppInputs,
+  fix?: string,
 ): string | undefined {
   if (error instanceof EmptyClusterError && isConsulChart(inputs.statefulSet))
-    return `${error.problem} ${emptyClusterFix(inputs)}`;
+    return `${error.problem} ${fix ?? emptyClusterFix(inputs)}`;
   const { name, message } = toError(error);
   return name === 'Error' && !(error instanceof NoResponseError)
     ? message

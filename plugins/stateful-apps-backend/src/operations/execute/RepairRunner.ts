@@ -242,11 +242,11 @@ export class RepairRunner {
 
   async #end(
     run: RepairRun,
-    { state, why }: Extract<RepairMove, { move: 'end' }>,
+    { state, why, losses }: Extract<RepairMove, { move: 'end' }>,
   ): Promise<void> {
     const { journal, timeline, clock } = this.#tools;
     const endedAt = isoTime(clock);
-    await journal.end(this.#lock.hold, { state, why, endedAt });
+    await journal.end(this.#lock.hold, { state, why, losses, endedAt });
     const ended = { ...run, state, why, endedAt };
     this.#tools.onRepairEnd?.(ended);
     await timeline.record(run.ref, describeRepair(ended));

@@ -24,12 +24,17 @@ export function withNote(notes: RepairNote[], note: RepairNote): RepairNote[] {
     : [...notes, note];
 }
 
-const OBSTACLE_GONE = 'The obstacle is no longer reported.';
-
 /** Ends the obstacle that a step waited for, if there is one. */
 export function withoutObstacle(notes: RepairNote[], at: string): RepairNote[] {
   return notes.at(-1)?.code === 'obstacle'
-    ? [...notes, { at, text: OBSTACLE_GONE }]
+    ? [
+        ...notes,
+        {
+          at,
+          text: 'The obstacle is no longer reported.',
+          code: 'obstacle-gone',
+        },
+      ]
     : notes;
 }
 
@@ -45,7 +50,7 @@ export function asWaiting(
   const { startedAt = isWaiting ? at : undefined } = before;
   // A wait of hours keeps one note, however often a failed probe interrupts it.
   const isResumed =
-    move.isOpenEnded && before.notes.at(-1)?.text === OBSTACLE_GONE;
+    move.isOpenEnded && before.notes.at(-1)?.code === 'obstacle-gone';
   const earlier = isResumed ? before.notes.slice(0, -1) : before.notes;
   const notes = move.isObstacle
     ? withNote(earlier, { at, text: move.why, code: 'obstacle' })

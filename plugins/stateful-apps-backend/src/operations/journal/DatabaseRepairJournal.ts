@@ -1,7 +1,6 @@
 import {
   AppRef,
   RepairRun,
-  RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -10,7 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { appColumns } from '../../lib/database/queries';
-import { OpenRepair, RepairHold, RepairJournal } from './RepairJournal';
+import { OpenRepair, RepairHold, RepairJournal, RunEnd } from './RepairJournal';
 import { RepairRow, StepRow, toRow, toRun, toStepRow } from './rows';
 import { withRepairLock } from './withRepairLock';
 
@@ -163,14 +162,15 @@ export class DatabaseRepairJournal implements RepairJournal {
 
   end(
     hold: RepairHold,
-    end: {
-      state: Exclude<RepairState, 'running'>;
-      why: string;
-      endedAt: string;
-    },
+    { state, why, losses, endedAt }: RunEnd,
   ): Promise<void> {
-    const { state, why, endedAt } = end;
-    return this.#write(hold, { state, why, ended_at: endedAt, holder: null });
+    return this.#write(hold, {
+      state,
+      why,
+      end_codes: JSON.stringify(losses ?? []),
+      ended_at: endedAt,
+      holder: null,
+    });
   }
 
   async prune(before: string): Promise<void> {

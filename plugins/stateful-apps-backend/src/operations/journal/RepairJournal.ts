@@ -2,9 +2,9 @@ import { CustomErrorBase } from '@backstage/errors';
 import {
   AppRef,
   RepairRun,
-  RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
+import { RepairMove } from '@stateful-apps/backstage-plugin-common/internal';
 
 /**
  * Another process has taken over the repair. The receiver must stop
@@ -13,6 +13,10 @@ import {
 export class LockLostError extends CustomErrorBase {
   name = 'LockLostError' as const;
 }
+
+export type RunEnd = Omit<Extract<RepairMove, { move: 'end' }>, 'move'> & {
+  endedAt: string;
+};
 
 /** One process's hold on a repair. */
 export interface RepairHold {
@@ -87,14 +91,7 @@ export interface RepairJournal {
   /** Records what the repair is waiting for, if anything. */
   writeWhy(hold: RepairHold, why: string | undefined): Promise<void>;
 
-  end(
-    hold: RepairHold,
-    end: {
-      state: Exclude<RepairState, 'running'>;
-      why: string;
-      endedAt: string;
-    },
-  ): Promise<void>;
+  end(hold: RepairHold, end: RunEnd): Promise<void>;
 
   /**
    * Deletes repairs approved before a timestamp, unless they are running,

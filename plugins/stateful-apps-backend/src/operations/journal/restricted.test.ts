@@ -1,4 +1,5 @@
 import { presentRun, withoutSelection } from './restricted';
+import { convertPlan } from './uncodedRuns';
 
 it.each([
   [{ prefix: 'marked/' }, 'the keys under "marked/".'],
@@ -11,11 +12,14 @@ it.each([
   'hides %j in the plan that an earlier release stored',
   (selection, sentence) => {
     const action = { type: 'restore-keys', backup: 'b', ...selection };
-    const run: any = {
-      request: { repair: 'restore', backup: 'b', ...selection },
-      plan: { steps: [{ sentence, action }], loss: { sentence } },
-      steps: [],
+    const request: any = { repair: 'restore', backup: 'b', ...selection };
+    const stored: any = {
+      backup: {},
+      steps: [{ sentence, action }],
+      loss: { sentence: `The restore replaces ${sentence}` },
     };
+    const { codes, ...plan } = convertPlan(stored, request);
+    const run: any = { request, plan, ...codes, steps: [] };
     expect(
       JSON.stringify(withoutSelection(presentRun(run, false))),
     ).not.toContain('marked');

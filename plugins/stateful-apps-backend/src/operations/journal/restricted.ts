@@ -4,8 +4,6 @@ import {
   RestoreChanges,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  describeSelection,
-  describeSiblings,
   HIDDEN_NAME,
   Selection,
   withCountsOnly,
@@ -41,32 +39,6 @@ export function selectsKeys(it: object): it is Selection {
   return 'backup' in it && ('keys' in it || 'prefix' in it);
 }
 
-/** Earlier releases stored the selection in the plan's sentences. */
-function withPresentWording({ request, plan }: RepairRun): RepairRun['plan'] {
-  if (request.repair !== 'restore' || !selectsKeys(request)) return plan;
-  const { keys, prefix } = request;
-  const name = prefix ?? keys?.[0];
-  const reword = <T extends { sentence: string }>(it: T): T => ({
-    ...it,
-    sentence: ['the keys under', 'all keys that start with', 'the key']
-      .reduce(
-        (text, lead) =>
-          text.replace(`${lead} "${name}"`, describeSelection(request)),
-        it.sentence,
-      )
-      .replace(
-        `The prefix does not end with "/", so it matches not only "${name}/" but also names such as "${name}2/".`,
-        describeSiblings(request) ?? '',
-      ),
-  });
-  const { steps, loss } = plan;
-  return {
-    ...plan,
-    steps: steps.map(reword),
-    ...(loss && { loss: reword(loss) }),
-  };
-}
-
 /** A run as the API returns it. Only `withoutSelection` hides the keys that its request names. */
 export function presentRun(run: RepairRun, showsNames: boolean): RepairRun {
   const named = new Map<string, string>();
@@ -84,7 +56,6 @@ export function presentRun(run: RepairRun, showsNames: boolean): RepairRun {
   const presented = {
     ...run,
     ...(why && { why }),
-    plan: withPresentWording(run),
     steps: run.steps.map(step => ({ ...step, notes: step.notes.map(present) })),
   };
   return showsNames ? presented : withCountsOnly(presented);

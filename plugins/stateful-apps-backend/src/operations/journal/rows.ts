@@ -1,30 +1,17 @@
 import {
   AppRef,
-  RepairNote,
-  RepairPlan,
   RepairRun,
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   asRecord,
+  CodedPlan,
   isBlank,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { appColumns } from '../../lib/database/queries';
 import { notesOf } from './restricted';
-
-/**
- * The first release stored these notes without a code. The sentences are a
- * storage format: never reword them here.
- */
-const LEGACY_NOTE_CODES = new Map<string, RepairNote['code']>([
-  ['All have the same peers.json now.', 'peers-staged'],
-  [
-    'No server has read its peers.json: each is taken away again.',
-    'peers-unstaged',
-  ],
-  ['Every server has what was restored.', 'restore-verified'],
-]);
+import { convertNote, convertPlan, convertResult } from './uncodedRuns';
 
 export interface RepairRow extends AppRef {
   id: string;
@@ -33,6 +20,10 @@ export interface RepairRow extends AppRef {
   why: string | null;
   request: string;
   plan: string;
+  /** `null` if a release without codes started the run. */
+  plan_codes: string | null;
+  /** `null` until the run ends, and if a release without codes ended it. */
+  end_codes: string | null;
   approved_by: string;
   reason: string;
   approved_at: string;
@@ -63,6 +54,7 @@ export function toRow(run: RepairRun): Partial<RepairRow> {
     why: run.why ?? null,
     request: JSON.stringify(run.request),
     plan: JSON.stringify(run.plan),
+    plan_codes: JSON.stringify({ notes: run.notes, losses: run.losses }),
     approved_by: run.approvedBy,
     reason: run.reason,
     approved_at: run.approvedAt,
@@ -80,8 +72,13 @@ function markLegacyResets(settings: Record<string, unknown> = {}): void {
 }
 
 export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
-  const plan: RepairPlan = JSON.parse(row.plan);
   const request: RepairRun['request'] = JSON.parse(row.request);
+  const { codes, ...plan }: CodedPlan = row.plan_codes
+    ? { ...JSON.parse(row.plan), codes: JSON.parse(row.plan_codes) }
+    : convertPlan(JSON.parse(row.plan), request);
+  const losses = (codes?.losses ?? []).concat(
+    row.end_codes ? JSON.parse(row.end_codes) : convertResult(row.why ?? ''),
+  );
   if (request.repair === 'update') markLegacyResets(request.settings);
   for (const { action } of plan.steps)
     if (action?.type === 'apply-settings') markLegacyResets(action.settings);
@@ -96,6 +93,8 @@ export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
     plan,
     state: row.state,
     ...(row.why && { why: row.why }),
+    ...codes,
+    ...(losses.length > 0 && { losses }),
     steps: stepRuns,
     approvedBy: row.approved_by,
     reason: row.reason,
@@ -144,11 +143,6 @@ function toStepRun(row: StepRow | undefined): RepairStepRun {
     ...(row.started_at && { startedAt: row.started_at }),
     ...(row.ended_at && { endedAt: row.ended_at }),
     ...(row.outcome && { outcome: row.outcome }),
-    notes: JSON.parse(row.notes).map(withLegacyCode),
+    notes: JSON.parse(row.notes).map(convertNote),
   };
-}
-
-function withLegacyCode(note: RepairNote): RepairNote {
-  const code = note.code ?? LEGACY_NOTE_CODES.get(note.text);
-  return code ? { ...note, code } : note;
 }

@@ -77,9 +77,7 @@ export class RecoveryChecks {
       : whyNoRecoveryCheck(view);
     const recovery = results.of(ref);
     const inputs = recovery && apps.findInputs(ref);
-    const check = inputs
-      ? lastRecoveryCheck({ ...inputs, recovery })
-      : recovery;
+    const check = inputs && lastRecoveryCheck({ ...inputs, recovery });
     return { check, skipped, asOf: isoTime(clock) };
   }
 

@@ -17,6 +17,7 @@ import {
   usesAcls,
 } from '@stateful-apps/engine/operations';
 import { advise } from '@stateful-apps/engine/recommendations';
+import { EMPTY_CLUSTER_FIX } from '@stateful-apps/engine/status';
 import { PlanInputs } from '../../status/PlanInputs';
 import {
   GROW_VOLUME,
@@ -148,7 +149,7 @@ function accessAfter(
   error: unknown,
   inputs: AppInputs,
 ): RecoveryTrial['access'] {
-  const missing = obstacleIn(error, inputs);
+  const missing = obstacleIn(error, inputs, EMPTY_CLUSTER_FIX);
   if (missing) return { missing };
   const { message } = toError(error);
   return classifyAdmission(message) === 'rejected' &&

@@ -5808,6 +5808,17 @@ components:
         why:
           description: How the repair ended, or what it is waiting for.
           type: string
+        notes:
+          description: The plan's `notes` as codes. Can be absent if all are plain text.
+          type: array
+          items:
+            $ref: "#/components/schemas/RunStatement"
+        losses:
+          description: "The losses that have a code: those that a restore accepts, and
+            those that `why` reports."
+          type: array
+          items:
+            $ref: "#/components/schemas/RunStatement"
         steps:
           description: One for each step of the plan.
           type: array
@@ -5993,6 +6004,21 @@ components:
         - done
         - stopped
         - needs-person
+    RunStatement:
+      description: A note or a loss, which the plugin words when it shows a run. Any
+        release can add codes.
+      type: object
+      properties:
+        code:
+          type: string
+        values:
+          description: Never the name of a key, a token or a service.
+          type: object
+          additionalProperties:
+            type: string
+      required:
+        - code
+      additionalProperties: false
     RepairStepRun:
       description: The progress of one step.
       type: object
@@ -6079,6 +6105,8 @@ components:
 
             - `obstacle`: while this is its last note, the step cannot continue
             without an operator.
+
+            - `obstacle-gone`: that obstacle is no longer reported.
 
             - `pods-lost`: pods were deleted while their StatefulSet was
             recreated.
@@ -6199,6 +6227,9 @@ components:
           items:
             type: string
           maxItems: 100
+        isDataDeleted:
+          description: "With `vault`: set if the backup lacks Vault's data."
+          type: boolean
       required:
         - code
         - message

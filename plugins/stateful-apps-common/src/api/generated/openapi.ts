@@ -1323,6 +1323,8 @@ export interface components {
             plan: components["schemas"]["RepairPlan"];
             state: components["schemas"]["RepairState"];
             why?: string;
+            notes?: components["schemas"]["RunStatement"][];
+            losses?: components["schemas"]["RunStatement"][];
             steps: components["schemas"]["RepairStepRun"][];
             approvedBy: string;
             reason: string;
@@ -1364,6 +1366,12 @@ export interface components {
             expiresAt: components["schemas"]["Instant"];
         };
         RepairState: "running" | "done" | "stopped" | "needs-person";
+        RunStatement: {
+            code: string;
+            values?: {
+                [key: string]: string;
+            };
+        };
         RepairStepRun: {
             startedAt?: components["schemas"]["Instant"];
             endedAt?: components["schemas"]["Instant"];
@@ -1398,6 +1406,7 @@ export interface components {
             message: string;
             count: components["schemas"]["Count"];
             names?: string[];
+            isDataDeleted?: boolean;
         };
         ChangeTotals: {
             added: components["schemas"]["Count"];

@@ -1,8 +1,8 @@
-import { RepairPlan, RepairRun } from '../../common';
+import { CodedPlan, RepairRun } from '../../common';
 
 /** A repair as stored in the journal right after its approval. @public */
 export function approvedRun(
-  plan: RepairPlan,
+  { codes, ...plan }: CodedPlan,
   more: Partial<RepairRun> = {},
 ): RepairRun {
   return {
@@ -11,6 +11,7 @@ export function approvedRun(
     setUid: 'set',
     request: { repair: 'quorum' },
     plan,
+    ...codes,
     state: 'running',
     steps: plan.steps.map(() => ({ notes: [] })),
     approvedBy: 'user:default/ada',

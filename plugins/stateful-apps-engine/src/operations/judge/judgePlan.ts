@@ -1,9 +1,11 @@
 import {
+  asStatement,
   GuardResult,
   LossStatement,
   RepairGuard,
   RepairRisk,
   RepairStep,
+  RunStatement,
 } from '../../common';
 import { whyStrategyRefuses } from '../../status/rollout/rollout';
 import { showPodsCommand } from '../facts/commands';
@@ -46,7 +48,7 @@ export interface Judgement {
   guards: GuardResult[];
   notChecked: string[];
   risks: RepairRisk[];
-  notes: string[];
+  notes: RunStatement[];
   loss?: LossStatement;
   /** The steps, with evictions in place of deletions wherever a PDB may apply. */
   steps: RepairStep[];
@@ -100,7 +102,10 @@ export function judgePlan(
     guards: findings.flatMap(({ guard }) => guard ?? []),
     notChecked: [...new Set(findings.flatMap(it => it.notChecked ?? []))],
     risks: risksOf(subject, rounds),
-    notes: [...notesOf(subject, rounds), ...noteEarlyRollback(subject, rounds)],
+    notes: [
+      ...notesOf(subject, rounds),
+      ...noteEarlyRollback(subject, rounds),
+    ].map(asStatement),
     loss: lossOf(subject, rounds, stated),
     steps: steps.map(step => withEviction(subject, step)),
   };

@@ -1,4 +1,9 @@
-import { AppInputs, RepairAction, StatefulSetFacts } from '../../common';
+import {
+  AppInputs,
+  inPresent,
+  RepairAction,
+  StatefulSetFacts,
+} from '../../common';
 import { createForecastCase } from '../../forecast/ForecastCase';
 import { IdentitySlot } from '../../status/context';
 import { isLive } from '../../status/contextQueries';
@@ -149,7 +154,7 @@ export function judgeRerun(inputs: AppInputs, rerun: Rerun): RerunJudgement {
   const taken = risks.filter(it => it.code !== 'PendingRevision');
   const unaccepted = taken.filter(it => it.isRequired).map(it => it.sentence);
   const warnings = taken.filter(it => !it.isRequired).map(it => it.sentence);
-  warnings.push(...notes);
+  warnings.push(...notes.map(inPresent));
   // Consul must also be healthy now, which the present minReadySeconds decides.
   const waiting =
     subject.consul && set.minReadySeconds > minReadySeconds

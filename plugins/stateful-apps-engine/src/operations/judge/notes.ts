@@ -1,4 +1,4 @@
-import { listFirst, OUTAGE, PAUSE } from '../../common';
+import { listFirst, RunStatement, statement } from '../../common';
 import { answerQuestion } from '../../forecast/forecast';
 import { describeScratch, joinNames } from '../../forecast/wording';
 import { describeSharedService } from '../../status/replication/siblings';
@@ -17,7 +17,7 @@ import { readyCounts, Round } from './Round';
 function downtime(
   subject: OperationCase,
   rounds: readonly Round[],
-): string | undefined {
+): RunStatement | string | undefined {
   const quorum = apparentQuorum(subject.context.set);
   for (const { round, before, during } of readyCounts(subject, rounds)) {
     const shared =
@@ -27,13 +27,13 @@ function downtime(
       return 'The app is down until you scale it up again.';
     if (during === before || round.isForced || subject.outside.length > 0)
       continue;
-    if (during === 0) return OUTAGE;
+    if (during === 0) return statement('outage');
     if (
       quorum?.voters === 2 &&
       !subject.context.inputs.siblings?.some(it => it.quorumBy) &&
       round.replicas === undefined
     ) {
-      return `${quorum.because}. ${PAUSE}`;
+      return statement('pause', { because: quorum.because });
     }
   }
   return undefined;
@@ -82,7 +82,7 @@ function lostTolerance(
 export function notesOf(
   subject: OperationCase,
   rounds: readonly Round[],
-): string[] {
+): Array<RunStatement | string> {
   const { set } = subject.context;
   const cleared = volumesClearedWith(
     subject,
@@ -116,5 +116,5 @@ export function notesOf(
     absentPeers(subject, rounds),
     rounds.some(it => it.started.length > 0) &&
       set.workload?.image?.restartNote,
-  ].flatMap(note => note || []);
+  ].flatMap<RunStatement | string>(note => note || []);
 }

@@ -1,6 +1,9 @@
 import {
   AppInputs,
+  asStatement,
+  CodedPlan,
   GuardResult,
+  inPresent,
   OPERATIONS,
   RepairPlan,
   RepairRequest,
@@ -72,7 +75,7 @@ export function planOperation(
   inputs: AppInputs,
   request: OperationRequest,
   checks = SHARED_CHECKS,
-): RepairPlan | undefined {
+): CodedPlan | undefined {
   const { status, replicas, startOrdinal } = inputs.statefulSet;
   const subject = createOperationCase(inputs);
   const isConsul = subject.view.kind === 'consul';
@@ -127,7 +130,9 @@ export function planOperation(
   const plan = planWith([...withPause(found.guards, refusal), ...guards]);
   if (plan.refusedBy) return plan;
   risks.push(...(found.risks ?? []), ...ofSource.risks);
-  notes.push(...(found.notes ?? []), ...(ofSource.notes ?? []));
+  notes.push(
+    ...[found.notes ?? [], ofSource.notes ?? []].flat().map(asStatement),
+  );
   return {
     ...plan,
     why: found.why,
@@ -142,7 +147,8 @@ export function planOperation(
     ...(loss && { loss }),
     ...(notChecked.length > 0 && { notChecked }),
     ...(risks.length > 0 && { risks }),
-    ...(notes.length > 0 && { notes }),
+    ...(notes.length > 0 && { notes: notes.map(inPresent) }),
+    ...(notes.some(it => it.code !== 'text') && { codes: { notes } }),
     ...(followUp.length > 0 && { followUp }),
     steps,
     untouched: found.untouched,

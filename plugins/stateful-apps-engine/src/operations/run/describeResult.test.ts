@@ -1,5 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
-import { caveatsOfRun, describeRun, VAULT_DELETED } from '../../common';
+import { caveatsOfRun, describeRun } from '../../common';
 import { approvedRun, quorumLostInputs } from '../__testUtils__';
 import { planRepair } from '../plan/planRepair';
 import { planRestore } from '../planners/restore/planRestore';
@@ -11,7 +11,7 @@ const healthy = loadFixture('consul-persistent-healthy');
 function completed(plan, more = {}) {
   const run = approvedRun(plan, more);
   run.steps = run.steps.map(it => ({ ...it, startedAt: AT, outcome: 'done' }));
-  return { ...run, state: 'done', why: nextMove(run, undefined).why };
+  return { ...run, ...nextMove(run, undefined) };
 }
 
 function restored({ selection = {}, backup = {}, warnings = [] }) {
@@ -72,7 +72,7 @@ describe('the caveats of a restore', () => {
     [{ backup: { isForeign: true } }, 'another app or owner'],
     [{ selection: { safetyBackup: 'skip' } }, 'No safety backup was taken'],
     [
-      { warnings: [{ code: 'vault', message: VAULT_DELETED, count: 1 }] },
+      { warnings: [{ code: 'vault', isDataDeleted: true, count: 1 }] },
       'was deleted',
     ],
     [{ warnings: [{ code: 'new', message: 'Act.', count: 1 }] }, 'Act.'],
@@ -102,6 +102,13 @@ describe('the caveats of a restore', () => {
       'newer locks were lost',
     );
   });
+});
+
+it('shows the text of a loss or note whose code is from a later release', () => {
+  const run = { ...restored({}), notes: [{ code: 'later' }] };
+  run.plan.notes = ['A note.'];
+  run.losses.push({ code: 'later' });
+  expect(caveatsOfRun(run)).toEqual([run.plan.loss.sentence, 'A note.']);
 });
 
 it('adds only the further losses to the result of a quorum repair', () => {

@@ -1,10 +1,12 @@
 import {
   AppInputs,
+  inPresent,
   knownLosses,
   RepairRequest,
   RepairRun,
   RestoreRequest,
-  UNREPLICATED,
+  RunStatement,
+  statement,
 } from '../../common';
 import { whatIsChecked } from '../../status/checked';
 import { createContext } from '../../status/createContext';
@@ -12,15 +14,19 @@ import { describeFullPartition } from '../../status/rollout/replacement';
 import { Planner } from '../facts/OperationCase';
 import { PLANNERS } from '../plan/planners';
 
-function describeRecovery(run: RepairRun): string {
+type Result = { why: string; losses?: RunStatement[] };
+
+function describeRecovery(run: RepairRun): Result {
   const { survivors, loss } = run.plan;
   const known = knownLosses(run);
   const since = loss?.highest ? ` after ${loss.highest.at}` : '';
-  return [
+  const unreplicated = statement('unreplicated', { since });
+  const why = [
     `Recovered the data of ${survivors[0]?.name ?? 'the surviving server'}. Every server has it and accepts writes.`,
     ...known,
-    `Any writes${since} ${UNREPLICATED}`,
+    inPresent(unreplicated),
   ].join(' ');
+  return { why, losses: [unreplicated] };
 }
 
 /** What a run has achieved once all its steps are done and verified. A restore words its own result. */
@@ -28,7 +34,7 @@ export function describeResult(
   run: RepairRun,
   request: Exclude<RepairRequest, RestoreRequest>,
   inputs: AppInputs | undefined,
-): string {
+): Result {
   if (request.repair === 'quorum') return describeRecovery(run);
   const planner: Planner = PLANNERS[request.repair];
   const held =
@@ -36,7 +42,9 @@ export function describeResult(
       ? describeFullPartition(inputs.statefulSet)
       : '';
   const result = `${planner.result(run, request)} ${held}`.trimEnd();
-  return inputs && whatIsChecked(createContext(inputs)) === 'pods'
-    ? `${result} For this app, only the readiness of pods and volumes is checked, not the data or the app's own state.`
-    : result;
+  const why =
+    inputs && whatIsChecked(createContext(inputs)) === 'pods'
+      ? `${result} For this app, only the readiness of pods and volumes is checked, not the data or the app's own state.`
+      : result;
+  return { why };
 }

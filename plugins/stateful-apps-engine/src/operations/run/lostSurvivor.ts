@@ -2,7 +2,8 @@ import {
   AppInputs,
   isForwardOnly,
   RepairRun,
-  SAVED_COPY_IS_NEWEST,
+  RunStatement,
+  statement,
   stepOf,
 } from '../../common';
 import { keepsRaftData } from '../../status/consul/keepsData';
@@ -10,10 +11,10 @@ import { gatherRepairFacts } from '../facts/gatherRepairFacts';
 import { describePinChange } from '../steps/pins';
 
 /** Reports a survivor that lost its data before the point of no return, but after the data was saved. */
-export function describeLostSurvivor(
+export function findLostSurvivor(
   run: RepairRun,
   inputs: AppInputs | undefined,
-): string | undefined {
+): RunStatement | undefined {
   const { action } = run.plan.steps[0] ?? {};
   const isSaved = stepOf(run, 'save-data')?.outcome === 'done';
   if (!inputs || action?.type !== 'save-data' || !isSaved || isForwardOnly(run))
@@ -28,5 +29,5 @@ export function describeLostSurvivor(
   const lost = isSamePod ? 'container' : 'pod';
   return keepsRaftData(facts.context, slot, best.nodeId, lost)
     ? undefined
-    : `${best.pod} lost its data with its ${lost}. ${SAVED_COPY_IS_NEWEST}`;
+    : statement('survivor-lost', { pod: best.pod, lost });
 }

@@ -2,6 +2,7 @@ import {
   AppInputs,
   canStopWaiting,
   describeGivenUp,
+  inPresent,
   RepairMove,
   RepairRun,
   startedChanges,
@@ -11,7 +12,7 @@ import { isStrategyBorrowed } from '../planners/shared/storageSteps';
 import { hasTimedOut, isRecovery, unfinishedWork } from '../steps/progress';
 import { describeResult } from './describeResult';
 import { requireOperator } from './instructions';
-import { describeLostSurvivor } from './lostSurvivor';
+import { findLostSurvivor } from './lostSurvivor';
 import { nextRestoreMove } from './nextRestoreMove';
 import { findRemedy } from './obstacles';
 import { recreationMove } from './recreationMove';
@@ -46,14 +47,17 @@ export function nextMove(
 ): RepairMove {
   const move = decideMove(run, inputs && withPauseKept(inputs), workedMs);
   if (move.move === 'end') {
-    const losses =
-      move.state === 'stopped'
-        ? [describeGivenUp(run), describeLostSurvivor(run, inputs)]
-        : [];
+    const isStopped = move.state === 'stopped';
+    const survivor = isStopped && findLostSurvivor(run, inputs);
+    const losses = [
+      isStopped && describeGivenUp(run),
+      survivor && inPresent(survivor),
+    ];
     const tasks = remainingTasks(run, move.state, inputs);
     return {
       ...move,
       why: [move.why, ...losses.filter(Boolean), ...tasks].join(' '),
+      ...(survivor && { losses: [survivor] }),
     };
   }
   if (move.move !== 'wait' || !run.isCancelled || !canStopWaiting(run))
@@ -99,8 +103,9 @@ function decideMove(
   if (step < 0) {
     const loss = inputs && findUnstatedLoss(run, inputs);
     if (loss) return { move: 'end', state: 'needs-person', why: loss };
-    const why = unfinishedWork(run) || describeResult(run, run.request, inputs);
-    return { move: 'end', state: 'done', why };
+    const why = unfinishedWork(run);
+    const result = why ? { why } : describeResult(run, run.request, inputs);
+    return { move: 'end', state: 'done', ...result };
   }
   return (
     recreationMove(run, step, inputs) ??

@@ -15,7 +15,6 @@ import {
   holdsRollout,
   isConsulChart,
   lacksBootstrapToken,
-  ROLLOUT_STEP,
 } from './helmChart';
 import { reportsNoData } from './serverView';
 import { hasProbablyLostData, rejectsToken } from './tokenRejection';
@@ -41,6 +40,9 @@ export function emptyClusterFix(inputs: AppInputs): string {
   return safeTokenStep(inputs) ?? NOT_NOW;
 }
 
+/** Stands for `emptyClusterFix` in an obstacle, until `lastRecoveryCheck` words it. */
+export const EMPTY_CLUSTER_FIX = '{emptyClusterFix}.';
+
 /** The last recovery check. It is still shown in an outage, so its fix is worded for the present state. */
 export function lastRecoveryCheck(
   inputs: AppInputs,
@@ -53,7 +55,7 @@ export function lastRecoveryCheck(
         it.obstacle
           ? {
               ...it,
-              obstacle: it.obstacle.replace(ROLLOUT_STEP, () =>
+              obstacle: it.obstacle.replace(EMPTY_CLUSTER_FIX, () =>
                 emptyClusterFix(inputs),
               ),
             }

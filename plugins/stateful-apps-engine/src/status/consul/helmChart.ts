@@ -95,10 +95,6 @@ export function bootstrapTokenStep(
   return externalTokenStep(set) ?? `${what} ${how}`;
 }
 
-/** Matches a `bootstrapTokenStep` that replaces the servers, also as an earlier release stored it. */
-export const ROLLOUT_STEP =
-  /(?:(?:Set the|The) chart value global\.acls\.bootstrapToken|Configure the snapshotToken as).*?consul-access\.md(?:#[\w-]+)?\./;
-
 /**
  * Only the chart's Job gives servers their agent tokens. The chart omits it under a
  * partition, which `--reuse-values` keeps, and Helm reruns no Job that still exists.

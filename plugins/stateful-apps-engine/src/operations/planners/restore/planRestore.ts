@@ -97,7 +97,7 @@ export function planRestore(
   return {
     ...plan,
     why: `The backup was taken at ${describeBackupTime(backup)}, at Raft index ${consul.index}.`,
-    loss: describeLoss(request, backup, probes, followUp.length > 0),
+    ...describeLoss(request, backup, probes, followUp.length > 0),
     ...(followUp.length > 0 && { followUp }),
     steps: restoreSteps(subject.context, request).filter(
       ({ action }) => action?.type !== 'accept-loss' || !bringsLossBack(backup),

@@ -1,16 +1,21 @@
 import { bringsLossBack } from '../../../backups/loss';
 import {
-  Backup,
+  asStatement,
+  CodedPlan,
   ConsulProbe,
-  describeSiblings,
+  describeBackupTime,
+  describeSelection,
   formatAppName,
-  LossStatement,
-  replacement,
+  inPresent,
+  RepairPlan,
   RestoreRequest,
-  WORDS,
+  RunStatement,
+  statement,
 } from '../../../common';
 import { describeFederation } from './checkFederation';
 import { isPartial } from './restoreSteps';
+
+type Backup = NonNullable<RepairPlan['backup']>;
 
 /** The loss that a user accepts before a restore. */
 export function describeLoss(
@@ -18,51 +23,54 @@ export function describeLoss(
   backup: Backup,
   servers: ConsulProbe[],
   hasFollowUp: boolean,
-): LossStatement {
-  const sentences = [
-    replacement(request, backup).before,
+): Pick<CodedPlan, 'loss' | 'codes'> {
+  const losses = [
+    statement('replaced', {
+      what: describeSelection(request),
+      time: describeBackupTime(backup),
+    }),
     ...(isPartial(request)
-      ? [describeSiblings(request), WORDS.keys.before]
+      ? [
+          request.prefix?.endsWith('/') === false && statement('siblings'),
+          statement('keys'),
+        ]
       : [
-          WORDS.records.before,
-          WORDS.sideEffects.before,
+          statement('records'),
+          statement('side-effects'),
           ...describeDifferences(backup, servers[0]),
           describeFederation(backup, servers),
           Boolean(backup.counts?.authMethods) &&
             !hasFollowUp &&
-            WORDS.authMethods.before,
+            statement('auth-methods'),
         ]),
     backup.trigger === 'quorum-lost' &&
       'The backup was taken without a leader and can lack the last writes.',
     backup.afterLossAt !== undefined &&
       `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
-    bringsLossBack(backup) && !isPartial(request) && WORDS.lossReturns.before,
+    bringsLossBack(backup) && !isPartial(request) && statement('loss-returns'),
     backup.isForeign &&
       `The backup belongs to another app or owner: ${formatAppName(backup.app)}.`,
-    (request.safetyBackup === 'skip' ? WORDS.noUndo : WORDS.undo).before,
-  ];
-  return {
-    sentence: sentences.filter(Boolean).join(' '),
+    statement(request.safetyBackup === 'skip' ? 'no-undo' : 'undo'),
+  ].flatMap(it => (it ? asStatement(it) : []));
+  const loss = {
+    sentence: losses.map(inPresent).join(' '),
     atLeast: 0,
     ...(backup.isForeign && { isForeignBackup: true }),
   };
+  return { loss, codes: { losses } };
 }
 
 function describeDifferences(
   { consul }: Backup,
   server: ConsulProbe | undefined,
-): string[] {
+): Array<RunStatement | string | false | undefined> {
   const { datacenter, config } = server ?? {};
-  const sentences: string[] = [];
-  if (config?.acl) {
-    sentences.push(
-      consul.acl === false ? WORDS.allTokens.before : WORDS.newTokens.before,
-    );
-  }
-  if (consul.datacenter && datacenter && consul.datacenter !== datacenter) {
-    sentences.push(
+  return [
+    config?.acl &&
+      statement(consul.acl === false ? 'all-tokens' : 'new-tokens'),
+    consul.datacenter &&
+      datacenter &&
+      consul.datacenter !== datacenter &&
       `The backup is from datacenter ${consul.datacenter}, but this cluster is ${datacenter}.`,
-    );
-  }
-  return sentences;
+  ];
 }

@@ -86,9 +86,6 @@ function selectClaims(
       );
 }
 
-/** Plans up to 0.5.0 have no `followUp`, only notes that begin like this. */
-const RELEASED_REMINDER = 'Set the size of PVC';
-
 /** A StorageClass can allow expansion although nothing performs it, and the request cannot be lowered again. */
 function driverGuard(
   subject: OperationCase,
@@ -321,10 +318,7 @@ export const expandVolumesPlanner: Planner<'expand-volumes'> = {
     );
     if (!expansion) return `The expansion to ${size} has finished.`;
     const claims = listFirst(expansion.claims.map(it => it.claim));
-    const reminders = (plan.notes ?? []).filter(it =>
-      it.startsWith(RELEASED_REMINDER),
-    );
-    return [`Expanded PVC ${claims} to ${size}.`, ...reminders].join(' ');
+    return `Expanded PVC ${claims} to ${size}.`;
   },
 };
 

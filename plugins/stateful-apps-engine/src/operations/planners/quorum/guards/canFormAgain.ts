@@ -11,10 +11,8 @@ import {
   canCorrectExpect,
   templateWithoutCount,
 } from '../../../../status/consul/bootstrapExpect';
-import {
-  bootstrapTokenStep,
-  lacksBootstrapToken,
-} from '../../../../status/consul/helmChart';
+import { EMPTY_CLUSTER_FIX } from '../../../../status/consul/chartAccess';
+import { lacksBootstrapToken } from '../../../../status/consul/helmChart';
 import { outsideJoins } from '../../../../status/consul/joinTargets';
 import { keepsRaftData } from '../../../../status/consul/keepsData';
 import { serverContainer } from '../../../../status/contextQueries';
@@ -226,7 +224,7 @@ function aclObstacle(found: RepairFacts): Result | undefined {
       standing: {
         namedBy: [],
         ...(lacksBootstrapToken(set) && {
-          sentence: `An empty cluster accepts no token. ${bootstrapTokenStep(set)} Also use chartSecretNamespaces, or set that token as snapshotToken.`,
+          sentence: `An empty cluster accepts no token. ${EMPTY_CLUSTER_FIX} Also use chartSecretNamespaces, or set that token as snapshotToken.`,
         }),
       },
       ...refuse(
