@@ -17,7 +17,7 @@ const QUIET_GATEWAY = {
 
 const variable = name => `\${${name}}`;
 
-export const tokenOf = (cluster, account) => ({
+const tokenOf = (cluster, account) => ({
   serviceAccountToken: variable(tokenVariable(cluster, account)),
 });
 
@@ -34,7 +34,7 @@ export const allowsFeatures = (
   (!leavesAllToPolicy &&
     (hasAdmins || Boolean(accessRules && adminGroups?.length)));
 
-export function addressOf(cluster) {
+function addressOf(cluster) {
   const { url, caData, skipTLSVerify } = cluster;
   return {
     // The address is unknown if there is no kubeconfig.
@@ -52,15 +52,11 @@ export const mayHideClusters = ({ clusters }, backstage) =>
 
 /** The Kubernetes plugin, which hosts the gateway, starts only with these keys. */
 function kubernetesSection(all, backstage) {
-  const { clusters, clusterLocatorMethods = [] } = all;
-  if (
-    clusterLocatorMethods.length === 0 &&
-    (clusters.some(it => it.listed) || mayHideClusters(all, backstage))
-  )
+  if (all.clusters.some(it => it.listed) || mayHideClusters(all, backstage))
     return undefined;
   return {
     serviceLocatorMethod: { type: 'multiTenant' },
-    clusterLocatorMethods,
+    clusterLocatorMethods: [],
   };
 }
 

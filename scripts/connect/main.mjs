@@ -1,5 +1,4 @@
-import { join } from 'node:path';
-import { confirm, InstallError, readText } from '../install/system.mjs';
+import { confirm, InstallError } from '../install/system.mjs';
 import { applyChanges, planChanges, readTokens } from './applyObjects.mjs';
 import { findRoot, readBackstage } from './backstage.mjs';
 import { requireStore } from './backupStore.mjs';
@@ -104,7 +103,7 @@ async function prepare(kubectl, options) {
   const root = findRoot(process.cwd());
   const stored = readSaved(root);
   const backstage = await readBackstage(root, stored.configChecksum);
-  const saved = migrateChoices(stored, backstage);
+  const saved = migrateChoices(stored);
   const dockerfiles = findDockerfiles(root);
   const read = options.cluster ? readNamedConnection : readConnection;
   const { connection, kubeconfig } = await read(kubectl, options, {
@@ -139,7 +138,6 @@ async function prepare(kubectl, options) {
     all.clusters
       .flatMap(({ features }) => features)
       .filter(feature => !backstage.keys[feature]),
-    readText(join(root, SECRETS_FILE)),
   );
   all.keys = keys.keys;
   const roles = selectRoles(loadGrants(), cluster, namespaces);

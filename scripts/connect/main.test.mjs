@@ -270,23 +270,36 @@ test('never replaces a backup key, but can add one', t => {
   ]);
 });
 
-test('accepts a key that 0.6.0 recorded with its comment', t => {
+test('keeps a key that 0.6.0 recorded with its comment, and records it again', t => {
   const { repo, connect } = setUp(t);
   connect(`${BACKUPS} --write`);
   const file = 'stateful-apps-setup/choices.json';
   const choices = repo.read(file);
-  const text = repo.read(SECRETS_FILE);
   const key = readSecrets(repo.path).STATEFUL_APPS_AGE_KEY;
-  for (const written of [`${key} # also in the vault`, `"${key}" # vault`]) {
-    repo.write(file, choices.replace(fingerprint(key), fingerprint(written)));
-    repo.write(SECRETS_FILE, text.replace(key, written.replace('-1', '-1X')));
-    assert.match(connect('--write').stderr, /has changed: STATEFUL_APPS_AGE/);
+  const written = `${key} # also in the vault`;
+  repo.write(file, choices.replace(fingerprint(key), fingerprint(written)));
+  repo.write(SECRETS_FILE, repo.read(SECRETS_FILE).replace(key, written));
+  const before = repo.snapshot();
+  assert.match(connect('--write').stderr, /has changed: STATEFUL_APPS_AGE/);
+  assert.deepEqual(repo.snapshot(), before);
 
-    repo.write(SECRETS_FILE, text.replace(key, written));
-    assert.equal(connect('--write').status, 0);
-    assert.equal(repo.read(file), choices);
-    assert.equal(readSecrets(repo.path).STATEFUL_APPS_AGE_KEY, key);
-  }
+  repo.write(file, choices.replace(/"STATEFUL_APPS_AGE_KEY".*/, ''));
+  assert.equal(connect('--write').status, 0);
+  assert.equal(repo.read(file), choices);
+  assert.equal(readSecrets(repo.path).STATEFUL_APPS_AGE_KEY, key);
+});
+
+test('names the features that a new list drops, and how to keep them', t => {
+  const { config, connect } = setUp(t);
+  assert.doesNotMatch(connect(`${ALL} --write`).stdout, /loses/);
+  const { stdout } = connect('--features repair,snapshots --write');
+  const [, dropped, fix] =
+    /"prod" loses (.*), because.* with (.*)\./.exec(stdout) ?? [];
+  assert.equal(dropped, 'create, backups, volumes');
+
+  assert.doesNotMatch(connect(`${fix} --write`).stdout, /loses/);
+  const { create, backups, snapshots } = config().statefulApps;
+  assert.ok(create.enabled && backups.enabled && snapshots.enabled);
 });
 
 test('regenerates all saved clusters, with their own settings', t => {

@@ -1,28 +1,17 @@
-import { addressOf, isListed, tokenOf } from './config.mjs';
-
 /**
- * Converts the clusters that were saved without `dedicated`. Their config had
- * `statefulApps.watch`, and gave the Kubernetes plugin the cluster and its read token.
+ * Converts the clusters that were saved without `dedicated`, whose config had
+ * `statefulApps.watch`. It drops the saved `clusterLocatorMethods`, which gave
+ * the Kubernetes plugin the read token, and so its users every pod's env values.
  */
-export function migrateChoices(saved, backstage) {
-  const old = saved.clusters.filter(it => !it.dedicated);
-  if (old.length === 0) return saved;
-  const entries = old
-    .filter(it => !isListed(it, backstage))
-    .map(cluster => ({
-      name: cluster.name,
-      ...addressOf(cluster),
-      authProvider: 'serviceAccount',
-      ...tokenOf(cluster, 'read'),
-    }));
+export function migrateChoices({ clusterLocatorMethods: _, ...saved }) {
   return {
     ...saved,
+    // The user's own config may still give the Kubernetes plugin that token.
     clusters: saved.clusters.map(it =>
       it.dedicated ? it : { ...it, dedicated: true, keepsReadAccount: true },
     ),
-    ...(old.some(it => !it.readAll) && { watch: true }),
-    ...(entries.length > 0 && {
-      clusterLocatorMethods: [{ type: 'config', clusters: entries }],
+    ...(saved.clusters.some(it => !it.dedicated && !it.readAll) && {
+      watch: true,
     }),
   };
 }

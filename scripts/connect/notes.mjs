@@ -116,6 +116,15 @@ function mergeNote(backstage, { manual, omitted }) {
     .join(' ');
 }
 
+/** Without `--add`, `--features` replaces the saved list. */
+function droppedNote({ name, features }, previous) {
+  const dropped = previous?.features.filter(it => !features.includes(it));
+  return (
+    dropped?.length > 0 &&
+    `Warning: "${name}" loses ${dropped.join(', ')}, because --features replaces the saved list. To keep all, run connect with --add --features ${[...features, ...dropped]}.`
+  );
+}
+
 /** What the user must know or do, besides applying the manifests. */
 export function notesFor({
   cluster,
@@ -135,6 +144,7 @@ export function notesFor({
       features.includes('repair') && !features.includes('snapshots'),
   );
   return [
+    droppedNote(cluster, previous),
     unasked.length > 0 &&
       all.clusters.some(it => it.features.includes('snapshots')) &&
       `Warning: the feature snapshots applies to every cluster with repairs, so apps in ${unasked.map(it => it.name).join(', ')} can get a schedule too.`,

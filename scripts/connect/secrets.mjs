@@ -7,7 +7,10 @@ import { CHOICES_FILE, FOLDER, slugOf } from './choices.mjs';
 
 export const SECRETS_FILE = `${FOLDER}/secrets.env`;
 
-/** An assignment that means the same to `parseEnv` and to the shell that starts the backend. */
+/**
+ * An assignment that means the same to `parseEnv` and to the shell that starts
+ * the backend. `parseEnv` alone reports no error: it reads `a#b` as `a`, and `$b` literally.
+ */
 const ASSIGNMENT =
   /^([ \t\uFEFF]*(?:export[ \t]+)?)(\w+)=('[^']*'|"[^"$`\\]*"|[\w+/=.,:@%-]*)(?=[ \t]+#|[ \t]*$)/gm;
 
@@ -75,26 +78,15 @@ const KEYS = {
 export const fingerprint = text =>
   createHash('sha256').update(text).digest('hex').slice(0, 16);
 
-/** Earlier records have the fingerprint of the rest of the key's line, including a comment. */
-function isOnLine(text, name, recorded) {
-  const line = new RegExp(
-    String.raw`^\s*(?:export\s+)?${name}[ \t]*=[ \t]*(['"]?)(.*?)\1[ \t]*$`,
-    'gm',
-  );
-  const value = [...text.matchAll(line)].at(-1)?.[2];
-  return value !== undefined && fingerprint(value.trim()) === recorded;
-}
-
 /**
  * Finds the backup keys, and generates those that never existed.
  *
  * @param known - the variables of the environment and the secrets file.
  * @param recorded - for each feature, the fingerprints of its keys by variable.
  * @param features - the features that need a key.
- * @param text - the secrets file.
  * @returns the new secrets, the new record, and an error if a recorded key is missing.
  */
-export async function planKeys(known, recorded = {}, features, text = '') {
+export async function planKeys(known, recorded = {}, features) {
   const [generated, keys, missing] = [{}, {}, []];
   for (const [feature, { variable, generate }] of Object.entries(KEYS)) {
     const before = Object.entries(recorded[feature] ?? {});
@@ -113,8 +105,7 @@ export async function planKeys(known, recorded = {}, features, text = '') {
       .filter(valueOf)
       .map(name => [name, fingerprint(valueOf(name))]);
     const lost = before.filter(
-      ([, it]) =>
-        !found.some(([name, now]) => now === it || isOnLine(text, name, it)),
+      ([, it]) => !found.some(([, now]) => now === it),
     );
     missing.push(...lost.map(([name, it]) => `${name} (fingerprint ${it})`));
     keys[feature] = Object.fromEntries(lost.length > 0 ? before : found);

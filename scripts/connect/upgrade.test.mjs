@@ -30,9 +30,7 @@ test('choices without dedicated are migrated once, and keep their cluster and wa
   const { repo, config, connect } = setUp(t, saved());
   connect('--context lab -n course --write');
   const { kubernetes, statefulApps } = config();
-  assert.deepEqual(kubernetes.clusterLocatorMethods, [
-    { type: 'config', clusters: [KUBERNETES_CLUSTER] },
-  ]);
+  assert.deepEqual(kubernetes.clusterLocatorMethods, []);
   assert.deepEqual(statefulApps.watch.clusters, [
     { name: 'prod', namespaces: ['shop'] },
     { name: 'lab', namespaces: ['course'] },
@@ -49,14 +47,28 @@ test('choices without dedicated are migrated once, and keep their cluster and wa
   assert.deepEqual(repo.snapshot(), before);
 });
 
-test("--read-all neither widens nor revokes the Kubernetes plugin's token", t => {
+test('an earlier migration no longer gives the Kubernetes plugin the read token', t => {
+  const clusterLocatorMethods = [
+    { type: 'config', clusters: [KUBERNETES_CLUSTER] },
+  ];
+  const { repo, config, connect } = setUp(
+    t,
+    saved(
+      { dedicated: true, keepsReadAccount: true },
+      { clusterLocatorMethods },
+    ),
+  );
+  connect('--write');
+  const { kubernetes, statefulApps } = config();
+  assert.deepEqual(kubernetes.clusterLocatorMethods, []);
+  assert.equal(statefulApps.clusters[0].url, KUBERNETES_CLUSTER.url);
+  assert.doesNotMatch(repo.read(CHOICES_FILE), /clusterLocatorMethods/);
+});
+
+test('--read-all neither widens nor revokes a token that the Kubernetes plugin may hold', t => {
   const { cluster, config, connect } = setUp(t, saved());
   assert.equal(connect('--read-all --apply -y').status, 0);
-  const { kubernetes, statefulApps } = config();
-  assert.deepEqual(kubernetes.clusterLocatorMethods[0].clusters, [
-    KUBERNETES_CLUSTER,
-  ]);
-  assert.equal(statefulApps.watch, undefined);
+  assert.equal(config().statefulApps.watch, undefined);
   assert.deepEqual(
     cluster
       .objects()
