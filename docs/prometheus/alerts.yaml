@@ -1,4 +1,7 @@
 # Example alerts for the stateful-apps plugin. See docs/metrics.md.
+#
+# Replace backstage.example.com with your Backstage, and git.example.com/backstage/blob/main
+# with its repository, whose copy of the manual stays readable while Backstage is down.
 groups:
   - name: stateful-apps
     rules:
@@ -20,6 +23,8 @@ groups:
           description: >-
             Statuses, notifications and backups may have stopped.
             Check the backend's log and the Stateful apps page for the cause.
+          dashboard_url: https://backstage.example.com/stateful-apps/setup
+          runbook_url: https://git.example.com/backstage/blob/main/dist-packages/docs/troubleshooting.md#cluster-access
 
       # A feature or the whole plugin failed to start.
       - alert: StatefulAppsFeatureFailed
@@ -31,6 +36,8 @@ groups:
           summary: The Stateful apps feature {{ $labels.feature }} failed to start.
           description: >-
             Backstage runs without it. Open /stateful-apps/setup or the backend's log for the cause.
+          dashboard_url: https://backstage.example.com/stateful-apps/setup
+          runbook_url: https://git.example.com/backstage/blob/main/dist-packages/docs/production.md#if-a-feature-fails-to-start
 
       # An app has the status Action required.
       - alert: StatefulAppActionRequired
@@ -68,6 +75,9 @@ groups:
             {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
             requires action.
           description: Open the app's Stateful tab for the cause and the next step.
+          dashboard_url: >-
+            https://backstage.example.com/stateful-apps/{{ $labels.k8s_cluster_name | urlquery | reReplaceAll "[+]" "%20" }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+          runbook_url: https://git.example.com/backstage/blob/main/dist-packages/docs/failure-modes.md#start-from-the-symptom
 
       # A token in the config expires within 14 days, or a token file has expired.
       - alert: StatefulAppsTokenExpiring
@@ -86,6 +96,8 @@ groups:
             expires soon or has expired.
           description: >-
             Its feature stops working with it. Open /stateful-apps/setup for the fix.
+          dashboard_url: https://backstage.example.com/stateful-apps/setup
+          runbook_url: https://git.example.com/backstage/blob/main/dist-packages/docs/rbac.md#tokens
 
       # An app cannot tolerate a failure. Exclude single-server apps.
       - alert: StatefulAppNoFailureTolerance
@@ -104,6 +116,9 @@ groups:
           description: >-
             The next server failure stops writes, or writes have already stopped.
             Open the app's Stateful tab for the cause.
+          dashboard_url: >-
+            https://backstage.example.com/stateful-apps/{{ $labels.k8s_cluster_name | urlquery | reReplaceAll "[+]" "%20" }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+          runbook_url: https://git.example.com/backstage/blob/main/dist-packages/docs/failure-modes.md#action-required
 
       # A backup failed, is overdue, or is scheduled but never taken.
       - alert: StatefulAppBackupMissing
@@ -121,3 +136,6 @@ groups:
           description: >-
             The latest backup failed, a scheduled backup is missing, or Backstage's database is down.
             Open the app's Stateful tab for the cause.
+          dashboard_url: >-
+            https://backstage.example.com/stateful-apps/{{ $labels.k8s_cluster_name | urlquery | reReplaceAll "[+]" "%20" }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+          runbook_url: https://git.example.com/backstage/blob/main/dist-packages/docs/backup-restore.md#if-a-backup-fails

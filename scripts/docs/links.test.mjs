@@ -112,6 +112,22 @@ test('a message names a section by its anchor, which a test can check', () => {
   assert.deepEqual(quoted.map(describe), []);
 });
 
+test('every Prometheus alert links to Backstage, and to a section of the manual', () => {
+  const [{ rules }] = parse(read('docs/prometheus/alerts.yaml')).groups;
+  for (const { alert, annotations } of rules) {
+    const { summary, dashboard_url: page, runbook_url: runbook } = annotations;
+    const isOfApp = summary.includes('k8s_statefulset_name');
+    assert.match(
+      page,
+      isOfApp
+        ? /\/stateful-apps\/.*cluster_name.*\/.*namespace_name.*\/.*statefulset_name/
+        : /\/stateful-apps\/setup$/,
+    );
+    const [path, anchor] = runbook.split('/dist-packages/')[1].split('#');
+    assert.ok(anchor && resolves(path, anchor), alert);
+  }
+});
+
 test('the drawer ships every page that a message of the plugins names', () => {
   const drawer = join(root, 'plugins/stateful-apps/src/features/manual');
   const missing = named.filter(
