@@ -65,7 +65,20 @@ test('compares the environments above one board with its PVCs @main', async ({
   );
   await expectAccessible();
   await page.setViewportSize({ width: 1440, height: 900 });
-  await picture('tab', { hasChart: true });
+  await picture('tab', {
+    hasChart: true,
+    // The README shows this image.
+    async prepare() {
+      await ClusterApi.create('prod').setSchedule(
+        'course',
+        'consul-persistent',
+        '6h',
+      );
+      await page
+        .getByText('Protected', { exact: true })
+        .waitFor({ timeout: 180_000 });
+    },
+  });
   await page
     .getByRole('button', { name: /Details.*consul-persistent-1/ })
     .click();

@@ -98,15 +98,26 @@ export class ClusterApi {
     }
   }
 
-  /** Removes a StatefulSet's schedule, and then its namespace's VolumeSnapshots. */
-  async removeSchedule(namespace: string, name: string): Promise<void> {
+  /** Sets a StatefulSet's schedule, or removes it with `null`. */
+  async setSchedule(
+    namespace: string,
+    name: string,
+    schedule: string | null,
+  ): Promise<void> {
     await this.request(
       'PATCH',
       `/apis/apps/v1/namespaces/${namespace}/statefulsets/${name}`,
       {
-        metadata: { annotations: { 'stateful-apps.io/backup-schedule': null } },
+        metadata: {
+          annotations: { 'stateful-apps.io/backup-schedule': schedule },
+        },
       },
     );
+  }
+
+  /** Removes a StatefulSet's schedule, and then its namespace's VolumeSnapshots. */
+  async removeSchedule(namespace: string, name: string): Promise<void> {
+    await this.setSchedule(namespace, name, null);
     await this.request(
       'DELETE',
       `/apis/snapshot.storage.k8s.io/v1/namespaces/${namespace}/volumesnapshots`,

@@ -23,7 +23,10 @@ interface Fixtures {
   /** Fails on any axe violation on the page, or in a part of it. */
   expectAccessible: (part?: string) => Promise<void>;
   /** Saves a screenshot for the docs if `UPDATE_SCREENSHOTS=1` is set. */
-  picture: (name: string, options?: { hasChart: boolean }) => Promise<void>;
+  picture: (
+    name: string,
+    options?: { hasChart: boolean; prepare?: () => Promise<void> },
+  ) => Promise<void>;
   browserErrors: string[];
 }
 
@@ -95,10 +98,9 @@ export const test = base.extend<Fixtures>({
   picture: async ({ page }, use) => {
     await use(async (name, options) => {
       if (process.env.UPDATE_SCREENSHOTS !== '1') return;
-      if (options?.hasChart) {
-        base.setTimeout(0);
-        await chartsFilled(page);
-      }
+      if (options) base.setTimeout(0);
+      await options?.prepare?.();
+      if (options?.hasChart) await chartsFilled(page);
       mkdirSync(IMAGES, { recursive: true });
       await page.screenshot({ path: join(IMAGES, `${name}.png`) });
     });

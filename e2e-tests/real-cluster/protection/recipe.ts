@@ -6,19 +6,27 @@ import { OwnedApp } from '../disasters/OwnedApp';
 import { commandsIn } from '../documented';
 import { eventually } from '../settle';
 
+const PAGES = ['snapshots.md', 'databases.md'];
+
 /**
- * Runs the commands below a heading of the manual's page, in an empty directory.
+ * Runs the commands below a heading of the manual.
  *
  * @param values - What a reader puts in for each placeholder.
+ * @param cwd - Default: an empty directory.
  */
 export async function followRecipe(
   app: OwnedApp,
   heading: string,
   values: Record<string, string> = {},
+  cwd?: string,
 ): Promise<string> {
   const { checkout, kubectl } = app.run;
-  const page = await readFile(join(checkout, 'docs/snapshots.md'), 'utf8');
-  const section = page.split(/^#+ /m).find(it => it.startsWith(`${heading}\n`));
+  const pages = await Promise.all(
+    PAGES.map(it => readFile(join(checkout, 'docs', it), 'utf8')),
+  );
+  const section = pages
+    .flatMap(it => it.split(/^#+ /m))
+    .find(it => it.startsWith(`${heading}\n`));
   const all: Record<string, string> = {
     namespace: app.ref.namespace,
     app: app.ref.name,
@@ -28,10 +36,13 @@ export async function followRecipe(
     /<([a-z-]+)>/g,
     (placeholder, name) => all[name] ?? assert.fail(`${placeholder} is new.`),
   );
-  assert(commands, `docs/snapshots.md has no commands below "${heading}".`);
+  assert(commands, `The manual has no commands below "${heading}".`);
   const directory = await mkdtemp(join(tmpdir(), 'recipe-'));
   try {
-    return await kubectl.script(`cd '${directory}'\n${commands}`, 600_000);
+    return await kubectl.script(
+      `cd '${cwd ?? directory}'\n${commands}`,
+      600_000,
+    );
   } finally {
     await rm(directory, { recursive: true });
   }

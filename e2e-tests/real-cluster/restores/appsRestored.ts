@@ -8,6 +8,7 @@ import { Skip } from '../Report';
 import { Run } from '../Run';
 import { namespaceRestored } from './deletedNamespace';
 import { scaledDown, scaledUp } from './scaledPatroni';
+import { restoredWithoutBackstage } from './withoutBackstage';
 
 /** Retained contents outlive the run's namespaces. */
 async function deleteContents({ kubectl, prefix }: Run): Promise<void> {
@@ -64,6 +65,7 @@ export async function appsRestored(run: Run): Promise<void> {
           larger: scaledUp,
           gone: namespaceRestored,
           commands: setAsideByCommands,
+          manual: restoredWithoutBackstage,
         },
       ],
       [{ statefulApps: { snapshots: { enabled: true } } }],

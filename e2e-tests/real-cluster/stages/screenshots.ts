@@ -1,5 +1,6 @@
 import { Locator, Page } from '@playwright/test';
 import { offerVolumeOperations } from '@stateful-apps/backstage-plugin-common/internal';
+import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { AppBoard } from '../../app/support/AppBoard';
 import { chartsFilled } from '../../app/support/chartsFilled';
@@ -8,7 +9,9 @@ import { playAsOwner } from '../disasters/disastersSurvived';
 import { OwnedApp } from '../disasters/OwnedApp';
 import { saved } from '../disasters/postgres';
 import { deployPatroni } from '../nodes/patroni';
+import { withSnapshotClass } from '../protection/snapshotClass';
 import { Run } from '../Run';
+import { eventually } from '../settle';
 
 /** Saves the part of the app's page that `show` returns. */
 function picture(
@@ -47,6 +50,18 @@ async function postgres(app: OwnedApp): Promise<void> {
     const offers = offerVolumeOperations(await app.view());
     await app.operate(offers.find(it => it.repair === 'restore-volumes')!);
   });
+  await app.step('a schedule protects it', async () => {
+    const request = { repair: 'set-schedule', schedule: '0 3 * * *' } as const;
+    await app.reached(await app.start(request));
+    await eventually(
+      240_000,
+      async () => {
+        const { protection } = await app.view();
+        assert.equal(protection?.state, 'protected', protection?.reason);
+      },
+      3_000,
+    );
+  });
   await picture(app, 'snapshots.png', async (board, page) => {
     await board.tab('Volumes').press('Enter');
     await board.root.getByText('Replaced volumes', { exact: true }).waitFor();
@@ -69,11 +84,18 @@ export function screenshotsTaken(run: Run): Promise<void> {
     target: join(run.checkout, 'examples', 'org.yaml'),
     rules: [{ allow: ['User', 'Group'] }],
   };
-  return playAsOwner(
-    run,
-    [{ billing: patroni, orders: postgres }],
-    [{ catalog: { locations: [org] } }],
-    // The images show the namespaces. The stage fails if one already exists.
-    story => story,
+  return withSnapshotClass(run, 'cluster', () =>
+    playAsOwner(
+      run,
+      [{ billing: patroni, orders: postgres }],
+      [
+        {
+          catalog: { locations: [org] },
+          statefulApps: { snapshots: { enabled: true } },
+        },
+      ],
+      // The images show the namespaces. The stage fails if one already exists.
+      story => story,
+    ),
   );
 }
