@@ -38,6 +38,7 @@ const purity = {
         'NewExpression[callee.name=Date][arguments.length=0], CallExpression[callee.name=Date], ImportExpression',
       message: asInput,
     },
+    ...require('../../scripts/lint/operationNames'),
   ],
 };
 

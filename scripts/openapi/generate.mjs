@@ -6,10 +6,13 @@ import openapiTS, { astToString } from 'openapi-typescript';
 import { parse, stringify } from 'yaml';
 import { root } from '../lib/paths.mjs';
 import { withModelSchemas } from './modelSchemas.mjs';
+import { queryParameters, requestTypeFile } from './operations.mjs';
 
 const ROUTES = 'plugins/stateful-apps-backend/src/schema/routes.yaml';
 const SPEC = 'plugins/stateful-apps-backend/src/schema/generated/openapi.yaml';
 const TYPES = 'plugins/stateful-apps-common/src/api/generated/openapi.ts';
+const REQUEST =
+  'plugins/stateful-apps-common/src/model/generated/repairRequest.ts';
 
 /** The bodies whose type is not the -common type with the name of their schema. */
 const BODY_TYPES = {
@@ -56,13 +59,21 @@ ${types}`;
 
 /** Returns the content that each generated file must have. */
 export async function generate() {
-  const spec = withModelSchemas(
-    parse(readFileSync(join(root, ROUTES), 'utf8')),
-  );
-  return { [SPEC]: specFile(spec), [TYPES]: await typesFile(spec) };
+  const routes = parse(readFileSync(join(root, ROUTES), 'utf8'));
+  routes.paths[
+    '/apps/{cluster}/{namespace}/{name}/repair-plan'
+  ].get.parameters.push(...queryParameters());
+  const spec = withModelSchemas(routes);
+  return {
+    [REQUEST]: requestTypeFile(),
+    [SPEC]: specFile(spec),
+    [TYPES]: await typesFile(spec),
+  };
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  // The schemas are derived from this file.
+  writeFileSync(join(root, REQUEST), requestTypeFile());
   for (const [file, content] of Object.entries(await generate()))
     writeFileSync(join(root, file), content);
 }

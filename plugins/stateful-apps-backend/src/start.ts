@@ -27,8 +27,9 @@ import {
   startNotifications,
 } from './notifications/createNotifications';
 import { DatabaseRepairJournal } from './operations/journal/DatabaseRepairJournal';
+import { loadFacts } from './operations/facts/loadFacts';
+import { volumeLoaders } from './operations/facts/volumeFacts';
 import { startRepairs } from './operations/startRepairs';
-import { withVolumeFacts } from './operations/volumes/withVolumeFacts';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { readSettings } from './readSettings';
 import { Prunable, scheduleRetention } from './records/retention';
@@ -73,7 +74,6 @@ export async function start(
     reportOf: record => statuses.reportOf(record),
     wasTurnedOff: record => activities.hasTurnedOffSchedule(record),
   });
-  const { gateway, fleet } = core;
   const backups = await createBackups({
     ...core,
     alerts,
@@ -81,7 +81,7 @@ export async function start(
     settings: backupSettings,
     statuses,
     backupStore,
-    volumeFacts: withVolumeFacts({ addTo: async it => it }, { gateway, fleet }),
+    volumeFacts: loadFacts(volumeLoaders(core)),
   });
   teardown.add(backups.stop);
   createSettings.backupStoreError = backups.storage?.storeError;

@@ -237,9 +237,19 @@ export * from './operations/objects/replicaPod';
 /** @internal */
 export * from './operations/objects/temporarySpec';
 /** @internal */
-export * from './operations/offerRepairs';
+export * from './operations/definitions/OperationDefinition';
 /** @internal */
-export * from './operations/offerVolumeOperations';
+export * from './operations/definitions/OPERATIONS';
+/** @internal */
+export * from './operations/definitions/parameters';
+/** @internal */
+export { isQuorumRepair, isRestore } from './operations/definitions/recoveries';
+/** @internal */
+export {
+  ordinalOfClaim,
+  setNameOf,
+  snapshotOrdinals,
+} from './operations/definitions/snapshots';
 /** @internal */
 export * from './operations/progress';
 /** @internal */

@@ -6,12 +6,14 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   convertSettings,
+  describeParameter,
   didYouMean,
   findOperation,
   normalizeQuantity,
   OPERATION_PARAMETERS,
   OperationParameter,
   OPERATIONS,
+  ParameterDefinition,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import {
@@ -59,28 +61,23 @@ export const operationExamples: TemplateExample[] = [
 const count = z.number().int().min(0).max(2_147_483_647);
 const text = z.string().trim().max(512);
 
-const TYPES = {
+const TYPES: Partial<Record<ParameterDefinition['type'], z.ZodType>> = {
   count,
-  text,
   size: text.transform(normalizeQuantity),
-  object: z.record(z.string(), z.any()).transform(convertSettings),
+  settings: z.record(z.string(), z.any()).transform(convertSettings),
 };
 
 /** The input `name` is the app's, so the name of a snapshot set is `snapshotName`. */
 const { name: snapshotName, ...parameters } = Object.fromEntries(
-  Object.entries(OPERATION_PARAMETERS).map(([name, { type, description }]) => [
+  Object.entries(OPERATION_PARAMETERS).map(([name, { type }]) => [
     name,
-    TYPES[type].describe(description).optional(),
+    (TYPES[type] ?? text)
+      .describe(describeParameter(name as OperationParameter))
+      .optional(),
   ]),
-) as Record<
-  OperationParameter,
-  z.ZodOptional<(typeof TYPES)[keyof typeof TYPES]>
->;
+) as Record<OperationParameter, z.ZodOptional<z.ZodType>>;
 
 const NAMES = Object.keys(OPERATIONS);
-
-/** Without an ordinal, these operations apply to every replica. */
-const FOR_ALL_REPLICAS = ['snapshot-volumes', 'restore-volumes'];
 
 const inputSchema = z
   .object({
@@ -127,15 +124,13 @@ function requestOf(
     const hint = didYouMean(repair, NAMES);
     throw invalid(`operation: must be one of ${NAMES.join(', ')}.${hint}`);
   }
-  const { required, optional = [] } = operation;
+  const { parameters: own = {} } = operation;
   const given = Object.entries(values).filter(([, it]) => it !== undefined);
   const names = given.map(([name]) => name);
-  if (required && !names.includes(required)) {
-    throw invalid(`${required}: is required for ${repair}`);
-  }
-  const surplus = names.find(
-    name => name !== required && !optional.some(it => it === name),
-  );
+  for (const [name, presence] of Object.entries(own))
+    if (presence === 'required' && !names.includes(name))
+      throw invalid(`${name}: is required for ${repair}`);
+  const surplus = names.find(name => !(name in own));
   if (surplus) {
     const input = surplus === 'name' ? 'snapshotName' : surplus;
     throw invalid(`${input}: does not apply to ${repair}`);
@@ -153,7 +148,7 @@ export const operationAction = defineAction({
   run: 'operation',
   reportsStatus: true,
   refusesBlank: ({ operation }) =>
-    FOR_ALL_REPLICAS.includes(String(operation).trim().toLowerCase())
+    findOperation(String(operation).trim().toLowerCase())?.defaultsToAllReplicas
       ? ['ordinal']
       : [],
   input: inputSchema,

@@ -49,7 +49,6 @@ export function startExecutor(options: {
       probeInFull: options.probeInFull,
     },
     dryRunner: new DryRunner(life.use(options.gateway), clock),
-    leases: { addTo: async known => known },
     viewers: new ViewerTracker(clock),
     timeline: { record: async (_, entry) => void told.push(entry) },
     auditor,

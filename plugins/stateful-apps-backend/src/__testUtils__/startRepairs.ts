@@ -57,7 +57,6 @@ export async function startRepairs(options: {
   const repairer = new DefaultRepairService({
     apps: new AppLookup({ store, clusters, inputs }),
     clusters,
-    leases: { addTo: async known => known },
     viewers: new ViewerTracker(clock),
     journal,
     backups,

@@ -1,7 +1,7 @@
 import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
 import {
+  ALL_OPERATIONS,
   MemberProbe,
-  OPERATIONS,
   ProbeErrorKind,
   StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -26,7 +26,7 @@ const PROBE_ERRORS = Object.keys({
   failed: 0,
 } satisfies Record<ProbeErrorKind, 0>);
 
-const REPAIRS = ['quorum', ...Object.keys(OPERATIONS), 'restore'];
+const REPAIRS = Object.keys(ALL_OPERATIONS);
 
 const OUTCOMES = Object.keys({
   done: 0,

@@ -102,7 +102,7 @@ export class AuditedRepairService implements RepairService {
         app: { ...ref },
         // Settings can hold whole pages, and the plan's ID covers their values.
         request:
-          request.repair === 'update'
+          'settings' in request
             ? { ...request, settings: Object.keys(request.settings) }
             : { ...request },
         planId,

@@ -18,6 +18,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  operationOf,
   SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -119,7 +120,7 @@ export class AuthorizedRepairService implements RepairService {
       (await this.#whyNoRerun(ref, approval.request, call)) ??
       (await this.#whyNoRestore(ref, approval.request, call));
     if (denied) throw new NotAllowedError(denied);
-    if (approval.request.repair === 'finish')
+    if (operationOf(approval.request).continuesRun)
       await this.#requireFinished(ref, approval, call);
     const checked = await this.#withoutUnusedConsent(ref, approval, call);
     return this.#present(

@@ -21,8 +21,10 @@ import {
   AppInputs,
   appUidOf,
   CodedPlan,
-  findOperation,
   formatAppName,
+  isQuorumRepair,
+  isRestore,
+  operationOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { describeRepair } from '@stateful-apps/engine/history';
@@ -83,7 +85,7 @@ export class DefaultRepairService implements RepairService {
     private readonly options: {
       apps: AppLookup;
       clusters: ClusterDirectory;
-      leases: PlanInputs;
+      facts: PlanInputs;
       dryRunner?: DryRunner;
       viewers: ViewerTracker;
       journal: RepairJournal;
@@ -234,10 +236,10 @@ export class DefaultRepairService implements RepairService {
   /** An installed role may predate these operations, so their plans report that before anyone approves them. */
   async #missingAccess(
     ref: AppRef,
-    { repair }: RepairRequest,
+    request: RepairRequest,
     plan: RepairPlan,
   ): Promise<string | undefined> {
-    if (plan.refusedBy || !findOperation(repair)?.needsNewerRole)
+    if (plan.refusedBy || !operationOf(request).needsNewerRole)
       return undefined;
     const inputs = this.options.apps.inputsOf(ref);
     // With repairs disabled, the review fails, and the plan is for its commands.
@@ -290,19 +292,15 @@ export class DefaultRepairService implements RepairService {
     // Apps with a viewer are probed more often.
     this.options.viewers.touch(ref);
     const known = await apps.freshInputsOf(ref);
-    const inputs =
-      request.repair === 'restore'
-        ? known
-        : await this.options.leases.addTo(known, request);
-    const plan =
-      request.repair === 'restore'
-        ? await this.#planRestore(
-            inputs,
-            request,
-            await this.#backupOf(ref, request, call),
-            call,
-          )
-        : planRepair(inputs, request);
+    const inputs = await this.options.facts.addTo(known, request);
+    const plan = isRestore(request)
+      ? await this.#planRestore(
+          inputs,
+          request,
+          await this.#backupOf(ref, request, call),
+          call,
+        )
+      : planRepair(inputs, request);
     const checked =
       plan && (await this.options.dryRunner?.addTo(plan, inputs, isApproval));
     if (plan)
@@ -311,7 +309,7 @@ export class DefaultRepairService implements RepairService {
         view: apps.record(ref).view,
       });
     throw new NotFoundError(
-      request.repair === 'quorum'
+      isQuorumRepair(request)
         ? `${formatAppName(ref)} is not a Consul cluster, so it has no quorum to repair.`
         : `The operation ${request.repair} does not apply to ${formatAppName(ref)}.`,
     );

@@ -1,12 +1,12 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
-  RepairKind,
   RepairPlan,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  OPERATIONS,
   parseAsideClaim,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
@@ -17,12 +17,9 @@ import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 const READ_AGAIN_MS = 15_000;
 
 /** The operations after which a replica starts on an empty PVC, if their plan states a loss. */
-const DISCARDING: RepairKind[] = [
-  'recreate-claim',
-  'delete-claim',
-  'scale',
-  'update',
-];
+const DISCARDING = Object.entries(OPERATIONS).flatMap(([name, { data }]) =>
+  data === 'discarded' ? name : [],
+);
 
 type Trace = Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded'>;
 

@@ -4,17 +4,19 @@ import { RepairSettings } from '../lib/repairSettings';
 import { Prunable } from '../records/retention';
 import { Recreations } from '../status/Recreations';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
-import { withChangeFacts } from './change/withChangeFacts';
 import { DryRunner } from './DryRunner';
 import { RepairDependencies } from './execute/RepairDependencies';
 import { RepairExecutor } from './execute/RepairExecutor';
+import { readChange } from './facts/changeFacts';
+import { FactLoaders, loadFacts } from './facts/loadFacts';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
-import { withStoppedRuns } from './withStoppedRuns';
+import { readStoppedRuns } from './journal/stoppedRuns';
 
 type Options = Omit<
   RepairDependencies,
-  'journal' | 'backups' | 'recreations' | 'decide'
+  'journal' | 'backups' | 'recreations' | 'decide' | 'facts'
 > & {
+  loaders: Omit<FactLoaders, 'stoppedRuns' | 'change'>;
   knex: Knex;
   settings: RepairSettings;
   decide?: RepairDependencies['decide'];
@@ -24,10 +26,11 @@ type Options = Omit<
 export function createRepairs(options: Options) {
   const { knex, clock, settings, createdApps, decide = nextMove } = options;
   const journal = new DatabaseRepairJournal(knex);
-  const leases = withStoppedRuns(
-    createdApps ? withChangeFacts(options.leases, createdApps) : options.leases,
-    journal,
-  );
+  const facts = loadFacts({
+    ...options.loaders,
+    stoppedRuns: inputs => readStoppedRuns(journal, inputs),
+    change: createdApps && ((...plan) => readChange(createdApps, ...plan)),
+  });
   const backups = new DatabaseRepairBackups({
     knex,
     clock,
@@ -49,7 +52,7 @@ export function createRepairs(options: Options) {
     journal,
     backups,
     recreations,
-    leases,
+    facts,
     decide,
   };
   const executor = new RepairExecutor(tools);
@@ -60,7 +63,7 @@ export function createRepairs(options: Options) {
     backups,
     restoreSource,
     executor,
-    leases,
+    facts,
     dryRunner,
     memories,
   };

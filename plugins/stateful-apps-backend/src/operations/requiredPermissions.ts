@@ -1,8 +1,8 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  findOperation,
   OperationDefinition,
+  operationOf,
   parseImage,
   resolveImage,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -10,11 +10,10 @@ import { consulImage } from '@stateful-apps/engine/operations';
 
 /** Whether a request requires a permission besides that to execute operations. */
 export function requires(
-  { repair }: RepairRequest,
+  request: RepairRequest,
   permission: OperationDefinition['permissions'][number],
 ): boolean {
-  if (repair === 'restore') return permission === 'restore';
-  return findOperation(repair)?.permissions.includes(permission) ?? false;
+  return operationOf(request).permissions?.includes(permission) ?? false;
 }
 
 /** Whether a request only chooses another tag of the running image. */

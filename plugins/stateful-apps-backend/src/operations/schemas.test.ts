@@ -81,15 +81,16 @@ describe('the OpenAPI file', () => {
 
   it.each(Object.entries(OPERATIONS))(
     'has the parameters of %s',
-    (name, { required, optional }) => {
+    (name, { parameters = {} }) => {
       const described = components.schemas.RepairRequest.oneOf.find(
-        ({ properties: { repair } }: any) =>
-          (repair.enum ?? [repair.const]).includes(name),
+        ({ properties: { repair } }: any) => repair.const === name,
       );
-      expect(described.required).toEqual(['repair', required].filter(Boolean));
-      expect(Object.keys(described.properties)).toEqual(
-        ['repair', required, optional].flat().filter(Boolean),
-      );
+      const names = Object.keys(parameters);
+      expect(described.required).toEqual([
+        'repair',
+        ...names.filter(it => parameters[it] === 'required'),
+      ]);
+      expect(Object.keys(described.properties)).toEqual(['repair', ...names]);
     },
   );
 });

@@ -4,14 +4,13 @@ import {
   checkQuantity,
   convertSettings,
   normalizeQuantity,
+  OPERATION_PARAMETERS,
   OperationParameter,
   OPERATIONS,
+  ParameterDefinition,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { parseSchedule } from '../lib/schedule';
-
-/** The same limit as for a forecast, which simulates each pod. */
-const MAX_PODS = 100;
 
 /** Consul node IDs are UUIDs. */
 const nodeId = z
@@ -141,36 +140,31 @@ const restore = z
 
 /** @param count - parses a number, which is a string in a query. */
 function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
-  const ordinal = count.refine(
-    it => it <= 2_147_483_647,
-    'is too large for an ordinal',
-  );
-  const replicas = count.refine(
-    it => it <= MAX_PODS,
-    `must be at most ${MAX_PODS}`,
-  );
-  const parameters: Record<OperationParameter, z.ZodType> = {
-    ordinal,
-    replicas,
-    nodeId,
-    member,
-    size,
-    template: objectName('PVC template'),
-    storageClass: objectName('StorageClass'),
-    claim: objectName('PVC'),
-    name: setName,
-    snapshot: objectName('set or VolumeSnapshot'),
-    schedule,
-    image,
-    settings,
+  const parserOf = ({ type, of, limits }: ParameterDefinition): z.ZodType => {
+    const { maximum = 2 ** 31 - 1 } = limits ?? {};
+    return {
+      count: count.refine(it => it <= maximum, `must be at most ${maximum}`),
+      'object-name': objectName(of ?? 'Kubernetes object'),
+      'set-name': setName,
+      'node-id': nodeId,
+      member,
+      size,
+      schedule,
+      image,
+      settings,
+    }[type];
   };
   const operations = Object.entries(OPERATIONS).map(
-    ([repair, { required, optional = [] }]) =>
+    ([repair, { parameters = {} }]) =>
       z.strictObject({
         repair: z.literal(repair),
-        ...(required && { [required]: parameters[required] }),
         ...Object.fromEntries(
-          optional.map(name => [name, parameters[name].optional()]),
+          Object.entries(parameters).map(([name, presence]) => {
+            const parser = parserOf(
+              OPERATION_PARAMETERS[name as OperationParameter],
+            );
+            return [name, presence === 'required' ? parser : parser.optional()];
+          }),
         ),
       }),
   );

@@ -1,4 +1,5 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { parseCopyImage } from '@stateful-apps/backstage-plugin-common/internal';
 import { recordStartedCopies } from '../backups/trials/recordStartedCopies';
 import { RestoreTrials } from '../backups/trials/RestoreTrials';
 import { RestoreSource } from '../backups/types';
@@ -13,19 +14,19 @@ import { AuthorizedRepairService } from './AuthorizedRepairService';
 import { createRepairs } from './createRepairs';
 import { CurrentRuns } from './CurrentRuns';
 import { DefaultRepairService } from './DefaultRepairService';
+import { NodeLeases } from './facts/NodeLeases';
+import { readAutoscalers, readPodStart } from './facts/podStart';
+import { hasSnapshotToken } from './facts/snapshotToken';
+import { volumeLoaders } from './facts/volumeFacts';
 import { HostConfirmer } from './hosts/HostConfirmer';
 import { createHostRouter } from './hosts/router';
 import { createLossRouter } from './lossRouter';
-import { NodeLeases } from './NodeLeases';
 import { RecoveryChecks } from './recovery/RecoveryChecks';
 import { RecoveryResults } from './recovery/RecoveryResults';
 import { createRecoveryRouter } from './recovery/router';
 import { RepairTraces } from './RepairTraces';
 import { createRepairRouter } from './router';
 import { expireCopies } from './volumes/expireCopies';
-import { withVolumeFacts } from './volumes/withVolumeFacts';
-import { withPodStart } from './withPodStart';
-import { withSnapshotToken } from './withSnapshotToken';
 
 /** Loads what the status of an app says about its runs. */
 export async function loadRunStatus(context: PluginContext, store: AppStore) {
@@ -57,11 +58,20 @@ export function startRepairs(
   },
 ) {
   const { settings, runs, repairGateway, teardown } = options;
-  const facts = withVolumeFacts(new NodeLeases(options), options);
+  const leases = new NodeLeases(options);
   const repairs = createRepairs({
     ...options,
     gateway: repairGateway,
-    leases: withPodStart(withSnapshotToken(facts, options), repairGateway),
+    loaders: {
+      ...volumeLoaders(options),
+      nodeLeases: inputs => leases.read(inputs),
+      hasSnapshotToken: inputs => hasSnapshotToken(options, inputs),
+      autoscalers: (inputs, _, run) =>
+        readAutoscalers(repairGateway, inputs, run),
+      copyImage: () =>
+        parseCopyImage(options.config.getOptional('statefulApps.snapshots')),
+      podStart: (...plan) => readPodStart(repairGateway, ...plan),
+    },
     onRepairEnd: run => {
       options.countRepair(run);
       void runs.refresh();

@@ -417,71 +417,7 @@ paths:
           allowReserved: true
           description: For restore, `skip` omits the safety backup.
           schema: { enum: [skip] }
-        - name: nodeId
-          in: query
-          allowReserved: true
-          description: For remove-peer, the node ID of the server to remove.
-          schema: { type: string, format: uuid }
-        - name: member
-          in: query
-          allowReserved: true
-          description: For force-leave, the name of the member to remove.
-          schema: { type: string, maxLength: 253 }
-        - name: ordinal
-          in: query
-          allowReserved: true
-          description: For operations on one pod or PVC, its ordinal.
-          schema: { $ref: '#/components/schemas/Count' }
-        - name: replicas
-          in: query
-          allowReserved: true
-          description: For scale, the target number of replicas.
-          schema: { type: integer, minimum: 0, maximum: 100 }
-        - name: size
-          in: query
-          allowReserved: true
-          description: For expand-volumes and add-storage, the size of each PVC, such as 2Gi.
-          schema: { type: string, maxLength: 64 }
-        - name: template
-          in: query
-          allowReserved: true
-          description: For expand-volumes, the PVC template. Required if there are several.
-          schema: { type: string, maxLength: 253 }
-        - name: storageClass
-          in: query
-          allowReserved: true
-          description: For add-storage. The default is the cluster's default StorageClass.
-          schema: { type: string, maxLength: 253 }
-        - name: schedule
-          in: query
-          allowReserved: true
-          description: For set-schedule, an interval such as 6h, a cron expression in UTC, or off.
-          schema: { type: string, maxLength: 200 }
-        - name: image
-          in: query
-          allowReserved: true
-          description: For upgrade, the Consul image.
-          schema: { type: string, maxLength: 512 }
-        - name: settings
-          in: query
-          allowReserved: true
-          description: For update, the settings that change, as JSON. Use POST for pages.
-          schema: { type: string }
-        - name: name
-          in: query
-          allowReserved: true
-          description: For snapshot-volumes, the name of the set. The default is today's date.
-          schema: { type: string, maxLength: 253 }
-        - name: snapshot
-          in: query
-          allowReserved: true
-          description: For restore-volumes, copy-snapshot and delete-snapshot, the name of a set or a VolumeSnapshot.
-          schema: { type: string, maxLength: 253 }
-        - name: claim
-          in: query
-          allowReserved: true
-          description: For rescue-claim and delete-claim, the name of the PVC.
-          schema: { type: string, maxLength: 253 }
+        # The generator adds the parameters of the maintenance operations.
       responses:
         '200':
           description: The prechecks and, if all pass, the steps

@@ -1,5 +1,6 @@
 import { ResponseError } from '@backstage/errors';
 import type { RepairRequest } from '../model';
+import { isRestore } from '../operations/definitions/recoveries';
 import type { ApiRequest, ApiResponse, ApiRoute, ApiRouteOf } from './routes';
 
 interface Init {
@@ -76,9 +77,9 @@ function searchParams(query: object): URLSearchParams {
 
 /** The query for a repair plan. Each of `keys` is its own `key` parameter, because a key can contain commas. @internal */
 export function repairPlanQuery(request: RepairRequest) {
-  if (request.repair === 'update')
+  if ('settings' in request)
     return { ...request, settings: JSON.stringify(request.settings) };
-  if (request.repair !== 'restore') return request;
+  if (!isRestore(request)) return request;
   const { keys, ...rest } = request;
   return { ...rest, key: keys };
 }

@@ -6,8 +6,7 @@ export const HIDDEN_NAME = '…';
 /** Whether a request restores keys whose names its reader did not get. */
 export function hasHiddenNames(request: RepairRequest): boolean {
   return (
-    request.repair === 'restore' &&
-    (request.prefix ?? request.keys?.[0]) === HIDDEN_NAME
+    'backup' in request && (request.prefix ?? request.keys?.[0]) === HIDDEN_NAME
   );
 }
 

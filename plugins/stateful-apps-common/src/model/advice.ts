@@ -1,6 +1,6 @@
 import { Evidence } from './health';
 import { ObjectRef } from './ref';
-import { RepairRequest } from './repairRequest';
+import { RepairRequest } from './generated/repairRequest';
 
 /** How much is at risk if a recommendation is not applied. @public */
 export type AdviceSeverity = 'high' | 'medium' | 'low';

@@ -1,5 +1,5 @@
 import { FailureMode } from './failureModes';
-import { RepairRequest } from './repairRequest';
+import { RepairRequest } from './generated/repairRequest';
 
 /**
  * From best to worst. `unknown` ranks below `healing`, so an app that could not

@@ -1,4 +1,4 @@
-import { RepairRequest } from './repairRequest';
+import { RepairRequest } from './generated/repairRequest';
 
 /** A host that may still run a pod, until someone confirms that it is off. @public */
 export interface UnconfirmedHost {

@@ -1,6 +1,5 @@
 import { BackupStatus } from './backup';
 import { ToolInputs } from './backupTools';
-import { ChangeFacts } from './create';
 import {
   ClaimFacts,
   ControllerRevisionFacts,
@@ -17,18 +16,16 @@ import { Lineage } from './lineage';
 import { ProviderProbe } from './memberHealth';
 import { MemberRecord } from './memberRecord';
 import { OutageClock } from './outage';
-import { PodStartFacts } from './podStart';
+import { SharedFacts } from './planFacts';
 import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { RecoveryCheck } from './recovery';
 import { AppRef } from './ref';
-import { RepairRun } from './repairRun';
 import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
 import { EndpointSliceFacts, ServiceFacts } from './services';
 import { SnapshotInputs, SnapshotScheduleInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
-import { AutoscalerFacts } from './workload';
 import {
   CopyLocation,
   LossKind,
@@ -94,22 +91,6 @@ export interface CauseSighting {
   at: string;
   /** When it was first reported in this outage, ISO 8601. Default: `at`. */
   since?: string;
-}
-
-/** The Lease that a node's kubelet renews as its heartbeat. */
-export interface NodeLeaseFacts {
-  node: string;
-  /**
-   * When the API server last accepted a renewal, by its own clock, ISO 8601.
-   * Absent if unknown.
-   */
-  renewedAt?: string;
-  /** How many milliseconds the node's clock is ahead of the API server's. */
-  aheadMs?: number;
-  /** The first renewal after a gap, if a gap was observed. */
-  resumedAt?: string;
-  /** Why the last renewal is unknown, as a clause that ends a sentence. */
-  unknown?: string;
 }
 
 /** The replacement of a replica's pod. */
@@ -217,7 +198,7 @@ export interface SeenBefore {
  * All inputs of one assessment. `gatherInputs` collects them, and `assessApp`
  * evaluates them.
  */
-export interface AppInputs extends ToolInputs {
+export interface AppInputs extends ToolInputs, SharedFacts {
   ref: AppRef;
   /** The time of the assessment, ISO 8601. */
   now: string;
@@ -233,8 +214,6 @@ export interface AppInputs extends ToolInputs {
   rescuePods?: readonly string[];
   /** PVCs of an earlier StatefulSet of this name, from a PVC template that this one lacks. */
   formerClaims?: readonly ClaimFacts[];
-  /** The runs that ended early after a change, newest first. Set only to plan `finish`. */
-  stoppedRuns?: readonly RepairRun[];
   /**
    * PVCs in the namespace that the pods or the pod template reference, or whose
    * names match the `volumeClaimTemplates`.
@@ -246,27 +225,10 @@ export interface AppInputs extends ToolInputs {
    */
   persistentVolumes: PersistentVolumeFacts[];
   nodes: NodeFacts[];
-  /** Leases of the nodes in `nodesToHear`. Set only to plan a quorum repair. */
-  nodeLeases?: readonly NodeLeaseFacts[];
-  /** Whether the gateway has a `snapshotToken` for this app. Set only for repair plans, and absent if unknown. */
-  hasSnapshotToken?: boolean;
-  /** What a new pod would find. Set only for plans that start pods, and absent if unknown. */
-  podStart?: PodStartFacts;
   /** Why the API server would reject a write of a run's next steps. Set only for that run. */
   writeRefusal?: string;
   /** The last recovery check. */
   recovery?: RecoveryCheck;
-  /** Set only to plan `scale`, and absent if unknown. */
-  autoscalers?: AutoscalerFacts[];
-  /**
-   * The pods of any workload that mount the PVCs of a request, or why they are
-   * unknown. Set only to plan `delete-claim`, `rescue-claim` and snapshot operations.
-   */
-  claimUsers?: Array<{ pod: string; claim: string }> | { unknown: string };
-  /** All PVCs of the namespace, and the unbound PersistentVolumes. Set only to plan `add-storage`. */
-  storage?: { claims: ClaimFacts[]; available: PersistentVolumeFacts[] };
-  /** Set only to plan `update`, `upgrade`, `renew-certificate` and `scale`. */
-  change?: ChangeFacts;
   storageClasses: StorageClassFacts[];
   volumeAttachments: VolumeAttachmentFacts[];
   controllerRevisions: ControllerRevisionFacts[];

@@ -1,4 +1,4 @@
-import { RepairKind } from './repairRequest';
+import { RepairKind } from './generated/repairRequest';
 
 /** The run that an app's status accounts for. @public */
 export interface OperationView {

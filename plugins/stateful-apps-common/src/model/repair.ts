@@ -5,7 +5,7 @@ import { Evidence } from './health';
 import { UnconfirmedHost } from './hostConfirmation';
 import { RaftMark } from './raftRecord';
 import { RepairAction } from './repairAction';
-import { RepairRequest } from './repairRequest';
+import { RepairRequest } from './generated/repairRequest';
 import { RepairRisk } from './repairRisk';
 
 /**

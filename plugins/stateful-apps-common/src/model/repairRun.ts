@@ -1,6 +1,6 @@
 import { AppRef } from './ref';
 import { RepairPlan } from './repair';
-import { RepairRequest } from './repairRequest';
+import { RepairRequest } from './generated/repairRequest';
 import { RestoreChanges } from './restoreChanges';
 
 /**

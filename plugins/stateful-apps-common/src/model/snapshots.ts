@@ -89,8 +89,6 @@ export interface SnapshotInputs {
   items: VolumeSnapshotFacts[];
   /** The snapshots, of any app, that its pending and future PVCs are filled from. */
   sources?: VolumeSnapshotFacts[];
-  /** The PVCs of the whole namespace that wait to be filled from a snapshot. Set only to delete snapshots. */
-  pendingClaims?: ClaimFacts[];
   /** Absent if they cannot be read. */
   classes?: VolumeSnapshotClassFacts[];
   /** Why the VolumeSnapshots cannot be read, in one sentence with its fix. */
@@ -99,12 +97,8 @@ export interface SnapshotInputs {
   inherited?: string[];
   /** What an earlier app of this name retained, and is not imported yet, newest first. Absent if there is none that the app's owners may see. */
   retained?: RetainedSnapshot[];
-  /** The VolumeSnapshot that a request names, if it is not among `items`. Set only for plans. */
-  requested?: VolumeSnapshotFacts;
   /** The PVCs of the app's copy. */
   copyClaims?: ClaimFacts[];
-  /** `statefulApps.snapshots.copyImage`. Set only for plans. */
-  copyImage?: string;
 }
 
 /** One VolumeSnapshot. It is crash-consistent, and not a verified backup. @public */

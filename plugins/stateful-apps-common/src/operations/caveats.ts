@@ -5,6 +5,8 @@ import {
 } from '../backups/describeChanges';
 import { listNames } from '../lib/format';
 import { RepairRun, RestoreWarning } from '../model';
+import { operationOf } from './definitions/OPERATIONS';
+import { isRestore } from './definitions/recoveries';
 import { knownLosses } from './lossOfRun';
 import { changedNoKey } from './progress';
 import { findLoss, inPast } from './statements';
@@ -67,14 +69,9 @@ function remainingLoss(run: RepairRun): string[] {
   const { request } = run;
   const { loss } = run.plan;
   if (!loss || changedNoKey(run)) return [];
-  if (request.repair === 'restore')
+  if (isRestore(request))
     return [inPast(run, run.losses)?.join(' ') ?? loss.sentence];
-  // The results of these operations name the emptied volume.
-  if (
-    loss.hasOtherCopy &&
-    ['refresh-volume', 'recreate-claim'].includes(request.repair)
-  )
-    return [];
+  if (loss.hasOtherCopy && operationOf(request).resultNamesLoss) return [];
   if (!findLoss(run, 'unreplicated')) return [loss.sentence];
   const { isSurvivorStale, openServices: open } = loss;
   const through = open?.length ? ` to Service ${listNames(open)}` : '';
@@ -105,7 +102,7 @@ export function caveatsOfRun(run: RepairRun): string[] {
     ...risks
       .filter(it => it.code !== 'FieldManaged' || followUp.length === 0)
       // The result of a restore says whether memory ran out.
-      .filter(it => it.code !== 'LowMemory' || run.request.repair !== 'restore')
+      .filter(it => it.code !== 'LowMemory' || !isRestore(run.request))
       .map(it => it.sentence),
     ...(inPast(run, run.notes) ?? notes),
     ...followUp,

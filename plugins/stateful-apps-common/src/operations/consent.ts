@@ -5,21 +5,20 @@ import {
   RepairRequest,
   RepairRisk,
 } from '../model';
+import { operationOf } from './definitions/OPERATIONS';
 
 /**
  * What a person types to approve a plan: the app's name and a reason, only a
  * reason, or nothing. The API always takes both.
  */
 export function typedConsent(
-  { repair }: RepairRequest,
+  request: RepairRequest,
   { loss, risks, notes, wait }: RepairPlan,
 ): 'name' | 'reason' | 'none' {
   // The risks of a waiting plan are not known yet.
   if (loss || risks?.length || wait) return 'name';
-  // These change no pod and no data.
-  if (repair === 'snapshot-volumes' || repair === 'set-schedule') return 'none';
-  // Its notes concern only the new pod.
-  if (repair === 'copy-snapshot') return 'reason';
+  const { consent = 'by-notes' } = operationOf(request);
+  if (consent !== 'by-notes') return consent;
   // Notes state outages, failovers and cleared files.
   return notes?.length ? 'name' : 'reason';
 }

@@ -2,13 +2,14 @@ import { describeChanges } from '../backups/describeChanges';
 import { cleanText, escapeMarkdown } from '../lib/text';
 import {
   AppRef,
-  findOperation,
   formatAppName,
   RepairRequest,
   RepairRun,
   RepairState,
   RestoreRequest,
 } from '../model';
+import { operationOf } from './definitions/OPERATIONS';
+import { isQuorumRepair, isRestore } from './definitions/recoveries';
 import { describeGivenUp, lossOfRun } from './lossOfRun';
 import { startedChanges } from './progress';
 
@@ -28,16 +29,12 @@ export function nameRepair(
   request: RepairRequest,
   { name }: Pick<AppRef, 'name'>,
 ): string {
-  if (request.repair === 'quorum') return 'recover from quorum loss';
-  if (request.repair === 'restore') {
-    return request.keys || request.prefix
-      ? `restore ${describeSelection(request)} from backup ${request.backup}`
-      : `restore the backup ${request.backup}`;
-  }
+  if (isRestore(request) && (request.keys || request.prefix))
+    return `restore ${describeSelection(request)} from backup ${request.backup}`;
   const ordinal = 'ordinal' in request ? request.ordinal : undefined;
   const target = ordinal === undefined ? name : `${name}-${ordinal}`;
   const values = new Map(Object.entries({ ...request, app: name, target }));
-  return (findOperation(request.repair)?.phrase ?? request.repair)
+  return (operationOf(request).phrase ?? request.repair)
     .replace(/( as | ?){(\w+)}/g, (_, lead, key) =>
       (values.get(key) ?? '') === '' ? '' : `${lead}${values.get(key)}`,
     )
@@ -67,10 +64,9 @@ const STATES: Record<RepairState, string> = {
  */
 function endOf(run: RepairRun): string {
   const { request, state } = run;
-  const isHalfDone =
-    request.repair === 'quorum'
-      ? describeGivenUp(run) !== undefined
-      : startedChanges(run).length > 0;
+  const isHalfDone = isQuorumRepair(request)
+    ? describeGivenUp(run) !== undefined
+    : startedChanges(run).length > 0;
   return state === 'stopped' && isHalfDone
     ? 'The operation stopped early'
     : STATES[state];

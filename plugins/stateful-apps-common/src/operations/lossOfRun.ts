@@ -1,5 +1,6 @@
 import { listNames } from '../lib/format';
 import { RepairPlan, RepairRun } from '../model';
+import { isRestore } from './definitions/recoveries';
 import { changedNoKey, isForwardOnly, stepOf } from './progress';
 import { findLoss, inPast } from './statements';
 
@@ -25,7 +26,7 @@ export function lossOfRun(run: RepairRun): string {
   }
   if (changedNoKey(run)) return 'Nothing was lost: no key was changed.';
   // A restore discards data by design, and the Raft log does not count it.
-  if (run.request.repair === 'restore') return loss.sentence;
+  if (isRestore(run.request)) return loss.sentence;
   const known = knownLosses(run);
   return [
     ...(known.length > 0 ? known : ['No entry is known to be lost.']).filter(

@@ -1,5 +1,6 @@
 import { RepairAction, RepairRun, RepairStepRun } from '../model';
 import { CHANGES_NOTHING } from './changesNothing';
+import { isRestore } from './definitions/recoveries';
 
 /** The sentences of the started steps that change something. */
 export function startedChanges({ plan, steps }: RepairRun): string[] {
@@ -43,7 +44,7 @@ export function canStopWaiting({
 }: RepairRun): boolean {
   return (
     why !== undefined &&
-    request.repair !== 'restore' &&
+    !isRestore(request) &&
     plan.steps.every(
       ({ action }, index) =>
         steps[index].outcome || !action || !MUST_FINISH.includes(action.type),

@@ -1,5 +1,6 @@
 import { hasHiddenNames } from '../backups/withoutNames';
 import { RepairRun, RestoreRequest } from '../model';
+import { isRestore } from './definitions/recoveries';
 import { changedNoKey } from './progress';
 
 /**
@@ -10,7 +11,7 @@ import { changedNoKey } from './progress';
  */
 export function undoOf(run: RepairRun): RestoreRequest | undefined {
   const { request, safetyBackup, state } = run;
-  if (request.repair !== 'restore' || !safetyBackup || state === 'running')
+  if (!isRestore(request) || !safetyBackup || state === 'running')
     return undefined;
   const hasBegun = run.plan.steps.some(
     (step, at) => step.isPointOfNoReturn && run.steps[at]?.startedAt,

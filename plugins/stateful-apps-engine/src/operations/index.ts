@@ -11,7 +11,7 @@ export * from './judge/planWithoutSteps';
 export { consulImage } from './judge/risks/downgrade';
 export * from './plan/consent';
 export * from './plan/pipelines';
-export { planRepair } from './plan/planRepair';
+export { factsNeededBy, planRepair } from './plan/planRepair';
 export * from './plan/recovery/judgeRecoveries';
 export * from './plan/recovery/planRecoveries';
 export * from './plan/revisionToStart';

@@ -99,7 +99,7 @@ function createHttpClient(deps: {
       api(options).json(`GET ${APP_PATH}/consul-voters`, { path }),
     getRepairPlan: (path, request, options) =>
       // Pages do not fit into a URL.
-      request.repair === 'update'
+      'settings' in request
         ? api(options).json(`POST ${APP_PATH}/repair-plan`, {
             path,
             body: request,

@@ -182,7 +182,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     request: RepairRequest,
     options?: RequestOptions,
   ): Promise<RepairPlanView> {
-    if (request.repair === 'update') {
+    if ('settings' in request) {
       return this.#json(
         `POST ${APP_PATH}/repair-plan`,
         { path: ref, body: request },

@@ -10,6 +10,7 @@ import {
 import {
   formatAppName,
   hasHiddenNames,
+  isRestore,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps, isTransient } from '../errors';
 import { runOnce } from '../runOnce';
@@ -42,7 +43,7 @@ const MAX_HANDOVERS = 1_000;
 
 /** The approver of a restore may skip the safety backup, but must restore the same keys from the same backup. */
 function scopeOf(request: RepairRequest): string {
-  if (request.repair !== 'restore') return JSON.stringify(request);
+  if (!isRestore(request)) return JSON.stringify(request);
   const { backup, prefix, keys = [] } = request;
   return JSON.stringify([backup, prefix, [...keys].sort()]);
 }

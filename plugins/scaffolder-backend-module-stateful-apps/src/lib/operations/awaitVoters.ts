@@ -1,8 +1,8 @@
 import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import {
-  formatAppName,
   describeProgress,
-  offerRepairs,
+  formatAppName,
+  offersOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from '../errors';
 import { ProgressLog } from '../progress';
@@ -14,9 +14,7 @@ import { runLossless } from './runLossless';
 
 /** Node IDs of the Raft peers that match no current server. */
 export function stalePeerIds(view: AppView): string[] {
-  return offerRepairs(view).flatMap(request =>
-    request.repair === 'remove-peer' ? [request.nodeId] : [],
-  );
+  return offersOf('remove-peer', view).map(it => it.nodeId);
 }
 
 const VOTERS_POLL_MS = 1_000;

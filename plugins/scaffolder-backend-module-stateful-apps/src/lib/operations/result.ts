@@ -8,8 +8,10 @@ import {
   caveatsOfRun,
   describeRun,
   formatAppName,
-  lossOfRun,
+  isQuorumRepair,
+  isRestore,
   lossAtStake,
+  lossOfRun,
   undoOf,
   withCountsOnly,
   withoutStoredOutput,
@@ -50,9 +52,9 @@ export function linkToApp(ref: AppRef, appUrl: string): string {
   );
 }
 
-function nounOf({ request: { repair } }: RepairRun): string {
-  if (repair === 'quorum') return 'repair';
-  return repair === 'restore' ? repair : 'operation';
+function nounOf({ request }: RepairRun): string {
+  if (isQuorumRepair(request)) return 'repair';
+  return isRestore(request) ? 'restore' : 'operation';
 }
 
 /** Opens the result of a run that had ended before a retried or recovered task came back to it. */

@@ -113,11 +113,11 @@ export async function runLossless(
 
 /** What the template's inputs do not accept. The text ends with the verb "review". */
 function whyNotAccepted(
-  { repair }: RepairRequest,
+  request: RepairRequest,
   { loss, risks = [] }: RepairPlan,
   { acceptsRisks, overwritePages }: LosslessContext,
 ): string | undefined {
-  const mayOverwrite = repair === 'update' && loss?.isPagesOnly;
+  const mayOverwrite = 'settings' in request && loss?.isPagesOnly;
   const stake = lossAtStake({ loss: mayOverwrite ? undefined : loss, risks });
   if (stake) {
     return 'code' in stake

@@ -4,7 +4,10 @@ import {
   BackupManifest,
   KUBERNETES_ID_ANNOTATION,
 } from '@stateful-apps/backstage-plugin-common';
-import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  appUidOf,
+  isRestore,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
 import { isDuringLoss, lossBeforeBackup } from '@stateful-apps/engine/backups';
 import { randomUUID } from 'node:crypto';
@@ -107,7 +110,7 @@ export class BackupRunner implements BackupTaker {
       )
         return;
       const restoring = (await repairs.running()).flatMap(({ request }) =>
-        request.repair === 'restore' ? [request.backup] : [],
+        isRestore(request) ? [request.backup] : [],
       );
       const keep = [...restoring, ...(await rehearsing())];
       await repository.prune(ref, { keep });
@@ -190,10 +193,9 @@ export class BackupRunner implements BackupTaker {
       endedAt = dataBackAt,
     } = (await repairs.lastRestore(ref, clusters)) ?? {};
     // A rebuild continues the data that it found, including an earlier loss.
-    const source =
-      request?.repair === 'restore'
-        ? await repository.find(request.backup)
-        : backups.find(({ trigger }) => trigger !== 'upload');
+    const source = isRestore(request)
+      ? await repository.find(request.backup)
+      : backups.find(({ trigger }) => trigger !== 'upload');
     const facts = {
       inputs,
       snapshot: head,
@@ -203,8 +205,7 @@ export class BackupRunner implements BackupTaker {
             at: endedAt,
             afterLossAt: source?.afterLossAt,
             isDuringLoss: source?.isDuringLoss && source.setUid === setUid,
-            repairedFrom:
-              request?.repair === 'restore' ? undefined : approvedAt,
+            repairedFrom: isRestore(request) ? undefined : approvedAt,
           }
         : undefined,
     };
@@ -216,7 +217,7 @@ export class BackupRunner implements BackupTaker {
       consul: { version, edition, datacenter, acl, nodeIds },
       afterLossAt: lossBeforeBackup(facts),
       isDuringLoss: isDuringLoss(facts) || undefined,
-      restoredAt: request?.repair === 'restore' ? endedAt : undefined,
+      restoredAt: isRestore(request) ? endedAt : undefined,
     };
   }
 }

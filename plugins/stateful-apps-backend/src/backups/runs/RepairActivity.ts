@@ -4,6 +4,9 @@ import {
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  isQuorumRepair,
+  isRestore,
+  operationOf,
   parseBackupSchedule,
   SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -55,8 +58,8 @@ export class RepairActivity {
       running.find(it => it.dataBackAt) ??
       done.find(
         ({ request }) =>
-          request.repair === 'quorum' ||
-          (request.repair === 'restore' &&
+          isQuorumRepair(request) ||
+          (isRestore(request) &&
             request.keys === undefined &&
             request.prefix === undefined),
       )
@@ -74,7 +77,7 @@ export class RepairActivity {
     const done = await read(this.#done().where(appColumns(view.ref)));
     return isOff(
       done.flatMap(({ request }) =>
-        request.repair === 'set-schedule' ? request.schedule : [],
+        'schedule' in request ? request.schedule : [],
       )[0],
     );
   }
@@ -82,7 +85,7 @@ export class RepairActivity {
   async #withProgress(query: Knex.QueryBuilder): Promise<RepairSummary[]> {
     const repairs = await read(query);
     for (const repair of repairs)
-      if (repair.request.repair === 'quorum')
+      if (isQuorumRepair(repair.request))
         repair.dataBackAt = await this.#dataBackAt(repair.id);
     return repairs;
   }
@@ -109,10 +112,7 @@ export class RepairActivity {
 
 /** Whether the cluster can be empty or half restored at this point of the repair. */
 export function replacesData(repair: RepairSummary): boolean {
-  return (
-    ['quorum', 'restore', 'form-cluster'].includes(repair.request.repair) &&
-    !repair.dataBackAt
-  );
+  return operationOf(repair.request).data === 'replaced' && !repair.dataBackAt;
 }
 
 export function isOfSet(repair: SetKey, set: SetKey): boolean {

@@ -8,6 +8,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  isRestore,
+  operationOf,
   parseAsideClaim,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
@@ -117,9 +119,10 @@ function toTrial(row: Row): Trial {
 }
 
 /** Whether a finished run has read a backup or a snapshot back. */
-function isRestore(request: RepairRequest, plan: RepairPlan): boolean {
+function readsDataBack(request: RepairRequest, plan: RepairPlan): boolean {
   const done = plan.finishes?.request ?? request;
-  if (done.repair !== 'restore-volumes') return done.repair === 'restore';
+  if (operationOf(done).data !== 'restored' || !('snapshot' in done))
+    return isRestore(done);
   // An undo names a set or a PVC that a restore has set aside.
   const isUndo = parseAsideClaim(`data-0-${done.snapshot}`);
   // A `finish` can also revert its restore.
@@ -136,7 +139,7 @@ async function finishedRestores(knex: Knex, since: string): Promise<Row[]> {
         .orWhere('request', 'like', '%"finish"%'),
     );
   return rows
-    .filter(it => isRestore(JSON.parse(it.request), JSON.parse(it.plan)))
+    .filter(it => readsDataBack(JSON.parse(it.request), JSON.parse(it.plan)))
     .map(it => ({ ...it, kind: 'restore', tried_at: it.ended_at }));
 }
 

@@ -91,7 +91,7 @@ function forbidding(
   snapshot: VolumeSnapshotFacts,
 ): string[] {
   const { name, uid, set, appUid, isReady, claim = '' } = snapshot;
-  const { statefulSet, snapshots } = app.objects;
+  const { statefulSet } = app.objects;
   const later = app.snapshots.slice(app.snapshots.indexOf(snapshot) + 1);
   const present = app.claim(claim);
   const isWhole = app.snapshots.filter(it => it.set === set && it.isReady);
@@ -114,7 +114,7 @@ function forbidding(
     'from before a lost page':
       isReady && Date.parse(snapshot.takenAt!) < app.pageLostAt,
     'being restored': app.restoring === set,
-    'filling a PVC': snapshots?.pendingClaims?.[0]?.sourceSnapshot === name,
+    'filling a PVC': app.pendingClaims[0]?.sourceSnapshot === name,
     'without a clear schedule': isReady && !DELETING.includes(app.schedule!),
     'on a stale watch': app.isStale,
   };

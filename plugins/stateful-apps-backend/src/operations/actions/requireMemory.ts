@@ -1,4 +1,5 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { isRestore } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
@@ -45,7 +46,7 @@ export async function requireMemory(
   }
   if (short) {
     throw new Error(
-      short.mayFit && run.request.repair === 'restore'
+      short.mayFit && isRestore(run.request)
         ? `${short.sentence} To accept this risk instead, start the restore again.`
         : short.sentence,
     );

@@ -5,7 +5,8 @@ import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { CreatedApps } from '../../create/CreatedApps';
 import { readRepairSettings } from '../../lib/repairSettings';
 import { AuthorizedRepairService } from '../AuthorizedRepairService';
-import { withChangeFacts } from './withChangeFacts';
+import { readChange } from '../facts/changeFacts';
+import { loadFacts } from '../facts/loadFacts';
 
 const update = { repair: 'update', settings: {} };
 const upgrade = (image: string) => ({ repair: 'upgrade', image });
@@ -86,10 +87,8 @@ it.each([
         statefulApps: { create: { allowedImages: ['hashicorp/consul:2.0*'] } },
       },
     });
-    const source = withChangeFacts(
-      { addTo: async it => it },
-      new CreatedApps({ config }),
-    );
+    const apps = new CreatedApps({ config });
+    const source = loadFacts({ change: (...it) => readChange(apps, ...it) });
     const request = upgrade(image);
     const inputs = await source.addTo(
       loadFixture('consul-persistent-healthy'),

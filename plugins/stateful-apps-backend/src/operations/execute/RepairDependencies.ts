@@ -23,7 +23,7 @@ export interface RepairDependencies {
   restoreSource?: ActionContext['restoreSource'];
   createdApps?: ActionContext['createdApps'];
   inputs: InputsSource;
-  leases: PlanInputs;
+  facts: PlanInputs;
   dryRunner?: DryRunner;
   viewers: ViewerTracker;
   timeline: Pick<TimelineRecorder, 'record'>;

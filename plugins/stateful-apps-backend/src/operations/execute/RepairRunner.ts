@@ -20,7 +20,7 @@ import { LockLostError } from '../journal/RepairJournal';
 import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
-import { asContinued } from '../withStoppedRuns';
+import { asContinued } from '../journal/stoppedRuns';
 import { ClientBlock } from './ClientBlock';
 import { performAction } from './perform';
 import { RepairDependencies } from './RepairDependencies';
@@ -106,7 +106,7 @@ export class RepairRunner {
 
   /** @returns whether the repair has ended. */
   async #next(): Promise<boolean> {
-    const { journal, inputs, leases, viewers, decide } = this.#tools;
+    const { journal, inputs, facts, viewers, decide } = this.#tools;
     for (;;) {
       const writeRefusal = this.#writes.refusal;
       // Apps with a viewer are probed more often.
@@ -117,7 +117,7 @@ export class RepairRunner {
       const known = inputs.inputsOf(this.#ref);
       if (known?.isProbePending) return false;
       const workedMs = this.#workedMs(known !== undefined);
-      const seen = known && (await leases.addTo(known, run.request, run));
+      const seen = known && (await facts.addTo(known, run.request, run));
       const due = decide(run, seen && { ...seen, writeRefusal }, workedMs);
       const move = this.#retries.limit(run, due, seen);
       if (move.move === 'end') {

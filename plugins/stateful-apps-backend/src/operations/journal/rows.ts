@@ -79,7 +79,7 @@ export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
   const losses = (codes?.losses ?? []).concat(
     row.end_codes ? JSON.parse(row.end_codes) : convertResult(row.why ?? ''),
   );
-  if (request.repair === 'update') markLegacyResets(request.settings);
+  if ('settings' in request) markLegacyResets(request.settings);
   for (const { action } of plan.steps)
     if (action?.type === 'apply-settings') markLegacyResets(action.settings);
   const stepRuns = plan.steps.map((_, index) =>

@@ -41,7 +41,7 @@ function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
     },
     apps: new AppLookup({ store, inputs: { inputsOf } }),
     backups: { freeBytes: async () => 2 ** 20 },
-    leases: { addTo: async known => known },
+    facts: { addTo: async known => known },
     dryRunner: new DryRunner(cluster, clock, ['named']),
     logger: mockServices.logger.mock(),
   });

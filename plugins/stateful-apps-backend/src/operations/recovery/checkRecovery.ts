@@ -39,7 +39,7 @@ const COMMAND_MS = 15_000;
 
 export interface RecoveryTools {
   repairGateway: RepairGateway;
-  leases: PlanInputs;
+  facts: PlanInputs;
   dryRunner: DryRunner;
   backups: Pick<RepairBackups, 'freeBytes'>;
 }
@@ -49,10 +49,10 @@ export async function checkRecovery(
   tools: RecoveryTools,
   known: AppInputs,
 ): Promise<RecoveryCheck> {
-  const { repairGateway, leases, dryRunner } = tools;
+  const { repairGateway, facts, dryRunner } = tools;
   const { updateRevision = '' } = known.statefulSet.status;
   const inputs = {
-    ...(await leases.addTo(known, { repair: 'quorum' })),
+    ...(await facts.addTo(known, { repair: 'quorum' })),
     podStart: await repairGateway
       .checkPodStart(known.ref, updateRevision)
       .catch(() => undefined),

@@ -4,7 +4,10 @@ import {
   RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  AppInputs,
+  isRestore,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import {
   memoryToRestore,
@@ -55,8 +58,7 @@ function measuredBy(
   run: RepairRun | undefined,
   { backup, keys, prefix }: RestoreRequest,
 ): number | undefined {
-  if (run?.state !== 'stopped' || run.request.repair !== 'restore')
-    return undefined;
+  if (run?.state !== 'stopped' || !isRestore(run.request)) return undefined;
   const tried = [run.request.backup, run.request.keys, run.request.prefix];
   return isDeepStrictEqual(tried, [backup, keys, prefix])
     ? measuredMemory(run)

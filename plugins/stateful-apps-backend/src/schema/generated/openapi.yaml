@@ -493,31 +493,31 @@ paths:
               servers then join.
             enum:
               - quorum
-              - remove-peer
-              - force-leave
-              - restart-pod
-              - refresh-volume
               - release-pod
               - recreate-claim
+              - restart-pod
+              - refresh-volume
+              - remove-peer
+              - force-leave
               - free-rollout
               - restart
               - roll-back
               - scale
-              - expand-volumes
-              - add-storage
-              - rescue-claim
-              - delete-claim
-              - snapshot-volumes
-              - delete-snapshot
-              - restore-volumes
-              - set-schedule
-              - copy-snapshot
-              - delete-copy
               - update
               - upgrade
               - renew-certificate
+              - set-schedule
               - form-cluster
               - finish
+              - rescue-claim
+              - expand-volumes
+              - add-storage
+              - delete-claim
+              - snapshot-volumes
+              - delete-copy
+              - copy-snapshot
+              - restore-volumes
+              - delete-snapshot
               - restore
             default: quorum
         - name: backup
@@ -554,27 +554,29 @@ paths:
         - name: nodeId
           in: query
           allowReserved: true
-          description: For remove-peer, the node ID of the server to remove.
+          description: "For remove-peer: the node ID of the stale peer."
           schema:
             type: string
             format: uuid
         - name: member
           in: query
           allowReserved: true
-          description: For force-leave, the name of the member to remove.
+          description: "For force-leave: the name of the failed member."
           schema:
             type: string
             maxLength: 253
         - name: ordinal
           in: query
           allowReserved: true
-          description: For operations on one pod or PVC, its ordinal.
+          description: "For release-pod, recreate-claim, restart-pod, refresh-volume,
+            snapshot-volumes, copy-snapshot and restore-volumes: the pod's
+            ordinal, such as 1 for consul-1."
           schema:
             $ref: "#/components/schemas/Count"
         - name: replicas
           in: query
           allowReserved: true
-          description: For scale, the target number of replicas.
+          description: "For scale: the new number of replicas."
           schema:
             type: integer
             minimum: 0
@@ -582,66 +584,67 @@ paths:
         - name: size
           in: query
           allowReserved: true
-          description: For expand-volumes and add-storage, the size of each PVC, such as
-            2Gi.
+          description: "For expand-volumes and add-storage: the size of each PVC, such as
+            2Gi."
           schema:
             type: string
             maxLength: 64
         - name: template
           in: query
           allowReserved: true
-          description: For expand-volumes, the PVC template. Required if there are several.
+          description: "For expand-volumes: the PVC template. Required if there are
+            several."
           schema:
             type: string
             maxLength: 253
         - name: storageClass
           in: query
           allowReserved: true
-          description: For add-storage. The default is the cluster's default StorageClass.
+          description: "For add-storage: the StorageClass. Default: the cluster's default."
           schema:
             type: string
             maxLength: 253
         - name: schedule
           in: query
           allowReserved: true
-          description: For set-schedule, an interval such as 6h, a cron expression in UTC,
-            or off.
+          description: "For set-schedule: an interval such as 6h, a cron expression in
+            UTC, or off."
           schema:
             type: string
             maxLength: 200
         - name: image
           in: query
           allowReserved: true
-          description: For upgrade, the Consul image.
+          description: "For upgrade: a Consul version, or an image tagged with one."
           schema:
             type: string
             maxLength: 512
         - name: settings
           in: query
           allowReserved: true
-          description: For update, the settings that change, as JSON. Use POST for pages.
+          description: "For update: the inputs of the create action that change. null
+            resets one. As JSON. Use POST for pages."
           schema:
             type: string
         - name: name
           in: query
           allowReserved: true
-          description: For snapshot-volumes, the name of the set. The default is today's
-            date.
+          description: "For snapshot-volumes: the name of the set. Default: today's date."
           schema:
             type: string
             maxLength: 253
         - name: snapshot
           in: query
           allowReserved: true
-          description: For restore-volumes, copy-snapshot and delete-snapshot, the name of
-            a set or a VolumeSnapshot.
+          description: "For copy-snapshot, restore-volumes and delete-snapshot: the name
+            of a set or a VolumeSnapshot."
           schema:
             type: string
             maxLength: 253
         - name: claim
           in: query
           allowReserved: true
-          description: For rescue-claim and delete-claim, the name of the PVC.
+          description: "For rescue-claim and delete-claim: the name of the PVC."
           schema:
             type: string
             maxLength: 253
@@ -3218,6 +3221,54 @@ components:
           required:
             - repair
           additionalProperties: false
+        - description: Force-deletes a pod on a lost node.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: release-pod
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - ordinal
+          additionalProperties: false
+        - description: Recreates a lost PVC.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: recreate-claim
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - ordinal
+          additionalProperties: false
+        - description: Replaces one pod.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: restart-pod
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - ordinal
+          additionalProperties: false
+        - description: Deletes one server's data and resyncs it on an empty PVC.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: refresh-volume
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - ordinal
+          additionalProperties: false
         - description: Removes a stale Raft peer.
           type: object
           properties:
@@ -3244,40 +3295,35 @@ components:
             - repair
             - member
           additionalProperties: false
-        - description: "`restart-pod` replaces one pod. `refresh-volume` deletes one
-            server's data and resyncs it on an empty PVC. `release-pod`
-            force-deletes a pod on a lost node. `recreate-claim` recreates a
-            lost PVC."
+        - description: Unblocks a rollout that a broken pod holds up.
           type: object
           properties:
             repair:
               type: string
-              enum:
-                - restart-pod
-                - refresh-volume
-                - release-pod
-                - recreate-claim
-            ordinal:
-              $ref: "#/components/schemas/Count"
+              const: free-rollout
           required:
             - repair
-            - ordinal
           additionalProperties: false
-        - description: "`free-rollout` unblocks a rollout that a broken pod holds up.
-            `restart` replaces all pods. `roll-back` returns to the previous
-            revision."
+        - description: Replaces all pods.
           type: object
           properties:
             repair:
               type: string
-              enum:
-                - free-rollout
-                - restart
-                - roll-back
+              const: restart
           required:
             - repair
           additionalProperties: false
-        - type: object
+        - description: Returns to the previous revision.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: roll-back
+          required:
+            - repair
+          additionalProperties: false
+        - description: Changes the number of replicas.
+          type: object
           properties:
             repair:
               type: string
@@ -3289,138 +3335,6 @@ components:
           required:
             - repair
             - replicas
-          additionalProperties: false
-        - description: Grows the PVCs of all replicas. `template` names the PVC template
-            if there are several. It requires no leader.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: expand-volumes
-            size:
-              type: string
-              maxLength: 64
-            template:
-              type: string
-              maxLength: 253
-          required:
-            - repair
-            - size
-          additionalProperties: false
-        - description: Moves a running Consul onto PVCs.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: add-storage
-            size:
-              type: string
-              maxLength: 64
-            storageClass:
-              type: string
-              maxLength: 253
-          required:
-            - repair
-            - size
-          additionalProperties: false
-        - description: "`rescue-claim` keeps the data of a PVC that was deleted under its
-            pod. `delete-claim` deletes a leftover PVC."
-          type: object
-          properties:
-            repair:
-              type: string
-              enum:
-                - rescue-claim
-                - delete-claim
-            claim:
-              type: string
-              maxLength: 253
-          required:
-            - repair
-            - claim
-          additionalProperties: false
-        - description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: snapshot-volumes
-            ordinal:
-              $ref: "#/components/schemas/Count"
-            name:
-              type: string
-              maxLength: 253
-          required:
-            - repair
-          additionalProperties: false
-        - description: Deletes a set or a VolumeSnapshot that this plugin took.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: delete-snapshot
-            snapshot:
-              type: string
-              maxLength: 253
-          required:
-            - repair
-            - snapshot
-          additionalProperties: false
-        - description: Restores a set or a VolumeSnapshot in place, and keeps the replaced
-            volumes.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: restore-volumes
-            snapshot:
-              type: string
-              maxLength: 253
-            ordinal:
-              $ref: "#/components/schemas/Count"
-          required:
-            - repair
-            - snapshot
-          additionalProperties: false
-        - description: Sets the schedule of a Consul's backups, or of another app's
-            snapshots.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: set-schedule
-            schedule:
-              type: string
-              maxLength: 200
-          required:
-            - repair
-            - schedule
-          additionalProperties: false
-        - description: Mounts one replica's data from a set or a VolumeSnapshot in a
-            separate pod, for 24 hours. The default replica is the first in the
-            set.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: copy-snapshot
-            snapshot:
-              type: string
-              maxLength: 253
-            ordinal:
-              $ref: "#/components/schemas/Count"
-          required:
-            - repair
-            - snapshot
-          additionalProperties: false
-        - description: Deletes the pod that copy-snapshot created, and its PVCs.
-          type: object
-          properties:
-            repair:
-              type: string
-              const: delete-copy
-          required:
-            - repair
           additionalProperties: false
         - description: Changes settings of an app that the plugin created.
           type: object
@@ -3457,17 +3371,165 @@ components:
           required:
             - repair
           additionalProperties: false
-        - description: "`form-cluster` corrects `bootstrap-expect` for empty servers.
-            `finish` completes a stopped run, and removes what it left."
+        - description: Sets the schedule of a Consul's backups, or of another app's
+            snapshots.
           type: object
           properties:
             repair:
               type: string
-              enum:
-                - form-cluster
-                - finish
+              const: set-schedule
+            schedule:
+              type: string
+              maxLength: 200
           required:
             - repair
+            - schedule
+          additionalProperties: false
+        - description: Corrects `bootstrap-expect` for empty servers.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: form-cluster
+          required:
+            - repair
+          additionalProperties: false
+        - description: Completes a stopped run, and removes what it left.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: finish
+          required:
+            - repair
+          additionalProperties: false
+        - description: Keeps the data of a PVC that was deleted under its pod.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: rescue-claim
+            claim:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - claim
+          additionalProperties: false
+        - description: Grows the PVCs of all replicas. `template` names the PVC template
+            if there are several. It requires no leader.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: expand-volumes
+            size:
+              type: string
+              maxLength: 64
+            template:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - size
+          additionalProperties: false
+        - description: Moves a running Consul onto PVCs.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: add-storage
+            size:
+              type: string
+              maxLength: 64
+            storageClass:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - size
+          additionalProperties: false
+        - description: Deletes a leftover PVC.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: delete-claim
+            claim:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - claim
+          additionalProperties: false
+        - description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: snapshot-volumes
+            ordinal:
+              $ref: "#/components/schemas/Count"
+            name:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+          additionalProperties: false
+        - description: Deletes the pod that copy-snapshot created, and its PVCs.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: delete-copy
+          required:
+            - repair
+          additionalProperties: false
+        - description: Mounts one replica's data from a set or a VolumeSnapshot in a
+            separate pod, for 24 hours. The default replica is the first in the
+            set.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: copy-snapshot
+            snapshot:
+              type: string
+              maxLength: 253
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - snapshot
+          additionalProperties: false
+        - description: Restores a set or a VolumeSnapshot in place, and keeps the replaced
+            volumes.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: restore-volumes
+            snapshot:
+              type: string
+              maxLength: 253
+            ordinal:
+              $ref: "#/components/schemas/Count"
+          required:
+            - repair
+            - snapshot
+          additionalProperties: false
+        - description: Deletes a set or a VolumeSnapshot that this plugin took.
+          type: object
+          properties:
+            repair:
+              type: string
+              const: delete-snapshot
+            snapshot:
+              type: string
+              maxLength: 253
+          required:
+            - repair
+            - snapshot
           additionalProperties: false
         - description: Restores a whole backup, or only `keys`, or only the keys under
             `prefix`. A selected key that the backup lacks is deleted. In a run,

@@ -700,50 +700,32 @@ export interface components {
         RepairRequest: {
             repair: "quorum";
         } | {
+            repair: "release-pod";
+            ordinal: components["schemas"]["Count"];
+        } | {
+            repair: "recreate-claim";
+            ordinal: components["schemas"]["Count"];
+        } | {
+            repair: "restart-pod";
+            ordinal: components["schemas"]["Count"];
+        } | {
+            repair: "refresh-volume";
+            ordinal: components["schemas"]["Count"];
+        } | {
             repair: "remove-peer";
             nodeId: string;
         } | {
             repair: "force-leave";
             member: string;
         } | {
-            repair: "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim";
-            ordinal: components["schemas"]["Count"];
+            repair: "free-rollout";
         } | {
-            repair: "free-rollout" | "restart" | "roll-back";
+            repair: "restart";
+        } | {
+            repair: "roll-back";
         } | {
             repair: "scale";
             replicas: number;
-        } | {
-            repair: "expand-volumes";
-            size: string;
-            template?: string;
-        } | {
-            repair: "add-storage";
-            size: string;
-            storageClass?: string;
-        } | {
-            repair: "rescue-claim" | "delete-claim";
-            claim: string;
-        } | {
-            repair: "snapshot-volumes";
-            ordinal?: components["schemas"]["Count"];
-            name?: string;
-        } | {
-            repair: "delete-snapshot";
-            snapshot: string;
-        } | {
-            repair: "restore-volumes";
-            snapshot: string;
-            ordinal?: components["schemas"]["Count"];
-        } | {
-            repair: "set-schedule";
-            schedule: string;
-        } | {
-            repair: "copy-snapshot";
-            snapshot: string;
-            ordinal?: components["schemas"]["Count"];
-        } | {
-            repair: "delete-copy";
         } | {
             repair: "update";
             settings: components["schemas"]["SettingsPatch"];
@@ -753,7 +735,43 @@ export interface components {
         } | {
             repair: "renew-certificate";
         } | {
-            repair: "form-cluster" | "finish";
+            repair: "set-schedule";
+            schedule: string;
+        } | {
+            repair: "form-cluster";
+        } | {
+            repair: "finish";
+        } | {
+            repair: "rescue-claim";
+            claim: string;
+        } | {
+            repair: "expand-volumes";
+            size: string;
+            template?: string;
+        } | {
+            repair: "add-storage";
+            size: string;
+            storageClass?: string;
+        } | {
+            repair: "delete-claim";
+            claim: string;
+        } | {
+            repair: "snapshot-volumes";
+            ordinal?: components["schemas"]["Count"];
+            name?: string;
+        } | {
+            repair: "delete-copy";
+        } | {
+            repair: "copy-snapshot";
+            snapshot: string;
+            ordinal?: components["schemas"]["Count"];
+        } | {
+            repair: "restore-volumes";
+            snapshot: string;
+            ordinal?: components["schemas"]["Count"];
+        } | {
+            repair: "delete-snapshot";
+            snapshot: string;
         } | {
             repair: "restore";
             backup: string;
@@ -2394,7 +2412,7 @@ export interface operations {
     GetRepairPlan: {
         parameters: {
             query?: {
-                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "roll-back" | "scale" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "set-schedule" | "copy-snapshot" | "delete-copy" | "update" | "upgrade" | "renew-certificate" | "form-cluster" | "finish" | "restore";
+                repair?: "quorum" | "release-pod" | "recreate-claim" | "restart-pod" | "refresh-volume" | "remove-peer" | "force-leave" | "free-rollout" | "restart" | "roll-back" | "scale" | "update" | "upgrade" | "renew-certificate" | "set-schedule" | "form-cluster" | "finish" | "rescue-claim" | "expand-volumes" | "add-storage" | "delete-claim" | "snapshot-volumes" | "delete-copy" | "copy-snapshot" | "restore-volumes" | "delete-snapshot" | "restore";
                 backup?: string;
                 key?: string[];
                 prefix?: string;

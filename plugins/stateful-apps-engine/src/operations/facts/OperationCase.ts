@@ -4,11 +4,12 @@ import {
   GuardResult,
   LossStatement,
   OperationKind,
+  PlanFacts,
   RepairGuard,
   RepairPlan,
-  RepairRequest,
   RepairRun,
   RepairStep,
+  RequestOf,
 } from '../../common';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import { planRollout, Rollout } from '../../status/rollout/rollout';
@@ -16,8 +17,11 @@ import { findSource } from '../../status/source/findSource';
 import { gatherRepairFacts } from './gatherRepairFacts';
 import { Survivor } from './RepairFacts';
 
-/** The inputs of a maintenance operation's plan. */
-export interface OperationCase extends ForecastCase {
+export type Fact = keyof PlanFacts;
+
+/** The inputs of a maintenance operation's plan, with the facts `N` that were read for it. */
+export interface OperationCase<N extends Fact = never> extends ForecastCase {
+  facts: { [K in N]: PlanFacts[K] | undefined };
   rollout: Rollout;
   /** The tool that manages the StatefulSet, such as Argo CD. */
   source?: AdviceSource;
@@ -59,22 +63,38 @@ export interface OperationPlan extends Pick<
 export type OperationResult = OperationPlan | GuardResult;
 
 /** The behaviour of a maintenance operation. `OPERATIONS` has its plain data, which the browser loads too. */
-export interface Planner<K extends OperationKind = OperationKind> {
+export interface Planner<
+  K extends OperationKind = OperationKind,
+  N extends Fact = Fact,
+> {
+  /** The facts that the backend reads for its plan. */
+  needs: readonly N[];
   /** What its run is doing, as the start of a sentence. */
   activity: string;
-  plan(
-    subject: OperationCase,
-    request: RepairRequest & { repair: K },
-  ): OperationResult;
+  plan: (
+    subject: OperationCase<NoInfer<N>>,
+    request: RequestOf<K>,
+  ) => OperationResult;
   /** What its run has achieved once all steps are done. */
-  result(run: RepairRun, request: RepairRequest & { repair: K }): string;
+  result(run: RepairRun, request: RequestOf<K>): string;
 }
 
-export function createOperationCase(inputs: AppInputs): OperationCase {
+/** Types a planner, so that its `plan` gets only the facts that it `needs`. */
+export function definePlanner<K extends OperationKind, N extends Fact = never>(
+  _operation: K,
+  planner: Planner<NoInfer<K>, N>,
+): Planner<K> {
+  return planner;
+}
+
+export function createOperationCase(
+  inputs: AppInputs & Partial<PlanFacts>,
+): OperationCase<Fact> {
   const subject = createForecastCase(inputs);
   const source = findSource(inputs.statefulSet)?.source;
   return {
     ...subject,
+    facts: inputs as PlanFacts,
     rollout: planRollout(subject.context),
     ...(source && { source }),
     servers: (gatherRepairFacts(inputs)?.survivors ?? [])

@@ -1,25 +1,25 @@
 import {
   lossAtStake,
+  operationOf,
+  OPERATIONS,
   RepairPlan,
   RepairRequest,
   RepairRun,
 } from '../../common';
 
-const ALLOWED: ReadonlyArray<RepairRequest['repair']> = [
-  'snapshot-volumes',
-  'restart',
-  'restart-pod',
-];
+const ALLOWED = Object.entries(OPERATIONS).flatMap(([name, it]) =>
+  it.isForServices ? name : [],
+);
 
 /**
  * Why a service token cannot run an operation. No user reads its plan, so it cannot accept a loss.
  */
 export function whyNotForServices(
-  { repair }: RepairRequest,
+  request: RepairRequest,
   plan: Pick<RepairPlan, 'loss' | 'risks'> = {},
 ): string | undefined {
-  if (!ALLOWED.includes(repair))
-    return `Only users can approve ${repair}. A service token can run ${ALLOWED.join(', ')}.`;
+  if (!operationOf(request).isForServices)
+    return `Only users can approve ${request.repair}. A service token can run ${ALLOWED.join(', ')}.`;
   const stake = lossAtStake(plan);
   return (
     stake && `A user must approve this plan on the app's tab. ${stake.sentence}`

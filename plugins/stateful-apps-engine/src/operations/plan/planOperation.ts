@@ -5,6 +5,7 @@ import {
   GuardResult,
   inPresent,
   OPERATIONS,
+  PlanFacts,
   RepairPlan,
   RepairRequest,
 } from '../../common';
@@ -38,7 +39,7 @@ export type OperationRequest = Exclude<
 >;
 
 function dispatch(
-  subject: OperationCase,
+  subject: OperationCase<keyof PlanFacts>,
   request: OperationRequest,
 ): OperationResult {
   const { context } = subject;
@@ -53,7 +54,7 @@ function dispatch(
       evidence: [],
     };
   }
-  const planner: Planner | undefined = PLANNERS[request.repair];
+  const planner = PLANNERS[request.repair] as Planner | undefined;
   if (!planner)
     throw new TypeError(`No such repair: ${JSON.stringify(request)}`);
   return planner.plan(subject, request);
@@ -90,7 +91,7 @@ export function planOperation(
       })),
     ),
     ...(status.updateRevision && { revision: status.updateRevision }),
-    ...(request.repair === 'update' &&
+    ...('settings' in request &&
       (inputs.change?.update
         ? { changes: inputs.change.update.changes }
         : { settings: inputs.change?.current })),

@@ -1,6 +1,8 @@
 import {
   AppInputs,
   GuardResult,
+  isQuorumRepair,
+  isRestore,
   RepairPlan,
   RepairRequest,
   RepairStep,
@@ -8,6 +10,7 @@ import {
 } from '../../common';
 import { serverContainer } from '../../status/contextQueries';
 import { restartsAfterExit } from '../../status/identityState';
+import { Fact } from '../facts/OperationCase';
 import { RepairFacts } from '../facts/RepairFacts';
 import { agentTokenTasks } from '../judge/chartTasks';
 import { judgeRecovery } from '../judge/judgePlan';
@@ -23,6 +26,7 @@ import {
   restartInPlaceSteps,
   saveAndRebuildSteps,
 } from '../planners/quorum/steps/strategies';
+import { PLANNERS } from './planners';
 import { planOperation } from './planOperation';
 
 function explainStrategy(
@@ -171,8 +175,16 @@ export function planRepair(
   inputs: AppInputs,
   request: RepairRequest = { repair: 'quorum' },
 ): RepairPlan | undefined {
-  if (request.repair === 'restore') return undefined;
-  return request.repair === 'quorum'
+  if (isRestore(request)) return undefined;
+  return isQuorumRepair(request)
     ? planQuorumRecovery(inputs)
     : planOperation(inputs, request);
+}
+
+/** The facts that the backend reads before it plans a request. */
+export function factsNeededBy(request: RepairRequest): readonly Fact[] {
+  if (isRestore(request)) return [];
+  return isQuorumRepair(request)
+    ? ['nodeLeases', 'hasSnapshotToken']
+    : (PLANNERS[request.repair]?.needs ?? []);
 }

@@ -20,7 +20,7 @@ export function revisionToStart(
   // The check may show that what an event reported missing is back.
   if (refusedBy === 'CanStart') return inputs.statefulSet.status.updateRevision;
   // An upgrade changes only the image, so its pods need what the present ones need.
-  if (request.repair === 'upgrade' && !refusedBy)
+  if ('image' in request && !refusedBy)
     return inputs.statefulSet.status.updateRevision;
   const context = createContext(inputs);
   const actions = steps.map(({ action }) => action);

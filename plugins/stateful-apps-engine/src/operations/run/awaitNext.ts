@@ -1,6 +1,7 @@
 import {
+  ALL_OPERATIONS,
   AppInputs,
-  OPERATIONS,
+  isQuorumRepair,
   RepairCondition,
   RepairMove,
   RepairRun,
@@ -63,7 +64,7 @@ export function awaitNext(
   };
   // A quorum repair needs no check for pending effects: its conditions did not
   // hold before it.
-  const isMaintenance = run.request.repair !== 'quorum';
+  const isMaintenance = !isQuorumRepair(run.request);
   const unseen = isMaintenance ? pendingEffect(run, step, now) : undefined;
   const { isMet, isHopeless, sentence } = unseen
     ? { isMet: false, isHopeless: false, sentence: unseen }
@@ -119,7 +120,7 @@ function instructionsFor(
 /** Whether this release can run an operation, which a later release may have planned. */
 export function canRun({ request: { repair }, plan }: RepairRun): boolean {
   return (
-    (repair === 'quorum' || repair === 'restore' || repair in OPERATIONS) &&
+    repair in ALL_OPERATIONS &&
     plan.steps.every(
       ({ action }) =>
         !action ||

@@ -2,6 +2,8 @@ import {
   AppInputs,
   appUidOf,
   isForwardOnly,
+  isQuorumRepair,
+  operationOf,
   RepairAction,
   RepairPlan,
   RepairRequest,
@@ -83,7 +85,7 @@ function recheckGuards(
   // After the template is restored, only the broken pods that block the rollout
   // remain.
   const isBack =
-    request.repair === 'roll-back' && action.type === 'delete-pods';
+    operationOf(request).isRollback && action.type === 'delete-pods';
   const remaining: RepairRequest = isBack
     ? { repair: 'free-rollout' }
     : request;
@@ -124,7 +126,8 @@ function checkRemainingSteps(
   inputs: AppInputs,
 ): PlanDrift {
   const { plan, steps } = run;
-  if (run.request.repair === 'form-cluster') {
+  const { formsCluster, isRollback } = operationOf(run.request);
+  if (formsCluster) {
     // Once a pod is replaced, the others must follow, or they would disagree on `bootstrap-expect`.
     if (isForwardOnly(run)) return {};
     const wait = pendingTemplate(run, step, inputs);
@@ -136,9 +139,7 @@ function checkRemainingSteps(
     .map(({ action }) => action);
   // With `Parallel`, a rollback replaces the broken pods before the plan does.
   const moved =
-    isForwardOnly(run) || run.request.repair === 'roll-back'
-      ? undefined
-      : findChangedPin(inputs, left);
+    isForwardOnly(run) || isRollback ? undefined : findChangedPin(inputs, left);
   if (moved) return { stop: moved };
   return recheckGuards(run, step, inputs);
 }
@@ -164,7 +165,7 @@ export function checkPlanDrift(
   }
   const stale = staleReports(inputs);
   if (stale) return { wait: stale };
-  if (hasBegun && request.repair !== 'quorum') {
+  if (hasBegun && !isQuorumRepair(request)) {
     return checkRemainingSteps(run, step, inputs);
   }
   const wait =

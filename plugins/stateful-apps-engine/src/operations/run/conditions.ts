@@ -1,4 +1,11 @@
-import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../common';
+import {
+  ConsulProbe,
+  isQuorumRepair,
+  operationOf,
+  PodPin,
+  podsOfSwap,
+  RepairRun,
+} from '../../common';
 import { assessConsul } from '../../status/consul/assessConsul';
 import { hasHadTimeToJoin } from '../../status/consul/joinFailures';
 import {
@@ -52,11 +59,12 @@ export function isAwaited(
   { ordinal, name }: { ordinal: number; name: string },
 ): boolean {
   const { request, plan } = run;
-  if (request.repair === 'restart') {
+  const { restartsAllPods, data } = operationOf(request);
+  if (restartsAllPods) {
     const due = plan.steps[currentStep(run)]?.action;
     return !(due?.type === 'await' && due.except?.includes(name));
   }
-  if (request.repair === 'restore-volumes') {
+  if (data === 'restored') {
     return plan.steps.some(
       ({ action }) =>
         action?.type === 'swap-volumes' &&
@@ -195,8 +203,7 @@ function stillStarting(
   const { request, plan } = run;
   const { waitsForVote, hasStartupProbe } = set.app.consul ?? {};
   // A quorum repair stops no server after this wait, and must end an outage soon.
-  if (request.repair === 'quorum' || !(waitsForVote || hasStartupProbe))
-    return [];
+  if (isQuorumRepair(request) || !(waitsForVote || hasStartupProbe)) return [];
   const replaced = deletedPods(run).map(it => it.pod);
   return slots.flatMap(({ name, ordinal, role, pod }) => {
     const isNew =
@@ -231,10 +238,9 @@ export const votersCondition: Condition = {
     const consul = assessConsul(context);
     const { views, leader: found } = consul;
     // After a quorum repair, a voter outside the StatefulSet is one that was to be excluded.
-    const outside =
-      run.request.repair === 'quorum'
-        ? []
-        : outsideServers(context, consul).filter(it => it.isAlive);
+    const outside = isQuorumRepair(run.request)
+      ? []
+      : outsideServers(context, consul).filter(it => it.isAlive);
     const isLedOutside = outside.some(it => it.nodeId === found.entry?.nodeId);
     const leading = isLedOutside
       ? consul.countedBy
@@ -265,7 +271,7 @@ export const votersCondition: Condition = {
     if (missing.length > 0) {
       const names = missing.map(({ name }) => name).join(' and ');
       const nodes =
-        run.request.repair === 'quorum' && describeMissingNodes(context);
+        isQuorumRepair(run.request) && describeMissingNodes(context);
       const sentence = `Not a voter yet: ${names}.${nodes ? ` ${nodes}` : ''}`;
       return { isMet: false, sentence };
     }

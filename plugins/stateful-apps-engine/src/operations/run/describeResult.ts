@@ -1,7 +1,9 @@
 import {
   AppInputs,
   inPresent,
+  isQuorumRepair,
   knownLosses,
+  operationOf,
   RepairRequest,
   RepairRun,
   RestoreRequest,
@@ -35,10 +37,10 @@ export function describeResult(
   request: Exclude<RepairRequest, RestoreRequest>,
   inputs: AppInputs | undefined,
 ): Result {
-  if (request.repair === 'quorum') return describeRecovery(run);
-  const planner: Planner = PLANNERS[request.repair];
+  if (isQuorumRepair(request)) return describeRecovery(run);
+  const planner = PLANNERS[request.repair] as Planner;
   const held =
-    inputs && request.repair === 'roll-back'
+    inputs && operationOf(request).isRollback
       ? describeFullPartition(inputs.statefulSet)
       : '';
   const result = `${planner.result(run, request)} ${held}`.trimEnd();

@@ -3,6 +3,7 @@ import {
   canStopWaiting,
   describeGivenUp,
   inPresent,
+  isRestore,
   RepairMove,
   RepairRun,
   startedChanges,
@@ -98,7 +99,7 @@ function decideMove(
   const step = run.steps.findIndex(
     it => !it.outcome || it.outcome === 'failed',
   );
-  if (run.request.repair === 'restore')
+  if (isRestore(run.request))
     return nextRestoreMove(run, run.request, step, inputs, workedMs);
   if (step < 0) {
     const loss = inputs && findUnstatedLoss(run, inputs);

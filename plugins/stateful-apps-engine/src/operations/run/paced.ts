@@ -1,4 +1,10 @@
-import { AppInputs, isSameVersion, RepairRun } from '../../common';
+import {
+  AppInputs,
+  isQuorumRepair,
+  isSameVersion,
+  operationOf,
+  RepairRun,
+} from '../../common';
 import { isLive } from '../../status/contextQueries';
 import { isReady } from '../../status/identityState';
 import { describeStopping } from '../../status/rollout/describeStopping';
@@ -121,10 +127,9 @@ export function describePause({ plan, steps, request }: RepairRun): string {
       ? [action]
       : [],
   );
-  if (!strategies.at(-1)?.saved || request.repair === 'quorum') return '';
-  const next =
-    request.repair === 'roll-back'
-      ? 'Fix the cause, and restart all pods to finish.'
-      : 'The status shows how to finish the change or roll it back.';
+  if (!strategies.at(-1)?.saved || isQuorumRepair(request)) return '';
+  const next = operationOf(request).isRollback
+    ? 'Fix the cause, and restart all pods to finish.'
+    : 'The status shows how to finish the change or roll it back.';
   return ` The update strategy stays OnDelete, so no further pod is stopped. ${next}`;
 }

@@ -1,4 +1,9 @@
-import { AppInputs, RepairRun, StatefulSetFacts } from '../../common';
+import {
+  AppInputs,
+  operationOf,
+  RepairRun,
+  StatefulSetFacts,
+} from '../../common';
 import { isLive, unknownReason } from '../../status/contextQueries';
 import { isAvailable, isReady } from '../../status/identityState';
 import { createOperationCase } from '../facts/OperationCase';
@@ -10,7 +15,7 @@ function restartsInTurn(
   set: StatefulSetFacts,
 ): boolean {
   return (
-    request.repair === 'restart' &&
+    operationOf(request).restartsAllPods === true &&
     activeSource(set) !== undefined &&
     plan.steps.some(it => it.action?.type === 'delete-pods')
   );

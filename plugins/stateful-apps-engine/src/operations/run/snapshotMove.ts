@@ -1,8 +1,8 @@
 import {
   AppInputs,
   appUidOf,
-  findOperation,
   isForwardOnly,
+  operationOf,
   RepairMove,
   RepairRun,
   RepairStepRun,
@@ -146,7 +146,7 @@ export function snapshotMove(
 ): RepairMove | undefined {
   const { action } = run.plan.steps[step];
   if (
-    findOperation(run.request.repair)?.transitions !== 'snapshot' ||
+    operationOf(run.request).transitions !== 'snapshot' ||
     !run.steps[0].startedAt
   )
     return undefined;

@@ -1,6 +1,7 @@
 import {
   AppInputs,
   isForwardOnly,
+  isQuorumRepair,
   listNames,
   RepairMove,
   RepairRun,
@@ -43,7 +44,7 @@ interface DueStep {
 }
 
 function isMaintenance(run: RepairRun): boolean {
-  return run.request.repair !== 'quorum';
+  return !isQuorumRepair(run.request);
 }
 
 /** A maintenance operation's changes are not rolled back. */

@@ -1,5 +1,11 @@
 import { bringsLossBack } from '../../backups/loss';
-import { AppInputs, RepairRun, startedChanges, stepOf } from '../../common';
+import {
+  AppInputs,
+  isRestore,
+  RepairRun,
+  startedChanges,
+  stepOf,
+} from '../../common';
 import { isPartial } from '../planners/restore/restoreSteps';
 import { isUnrestored } from '../steps/progress';
 
@@ -23,7 +29,7 @@ function supersedes(later: RepairRun, run: RepairRun): boolean {
   if (later.state !== 'done') return false;
   if (later.plan.finishes && later.plan.finishes.id === run.id) return true;
   const [done, stopped] = [later.request, run.request];
-  if (done.repair === 'restore' && stopped.repair === 'restore')
+  if (isRestore(done) && isRestore(stopped))
     return (
       !isPartial(done) ||
       (done.prefix === stopped.prefix &&

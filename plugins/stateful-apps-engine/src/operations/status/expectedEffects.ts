@@ -2,7 +2,10 @@ import {
   AppInputs,
   FailureMode,
   hasTrait,
+  isQuorumRepair,
+  isRestore,
   majorityOf,
+  operationOf,
   ProbeErrorKind,
   reasonsWith,
   RepairAction,
@@ -121,20 +124,20 @@ function outageReasons(
   const { since = now } = view.verdict;
   const isRebuilding =
     isRecovery(run) &&
-    (run.request.repair !== 'quorum' || stepOf(run, 'delete-pods')?.startedAt);
+    (!isQuorumRepair(run.request) || stepOf(run, 'delete-pods')?.startedAt);
   const restore = stepOf(run, 'restore-snapshot', 'restore-backup');
-  const isEmpty = isRebuilding || (restore && run.request.repair === 'restore');
-  if (run.request.repair !== 'quorum' && !isEmpty) return [];
+  const isEmpty = isRebuilding || (restore && isRestore(run.request));
+  if (!isQuorumRepair(run.request) && !isEmpty) return [];
   const election = stepOf(run, 'await');
   const reasons: FailureMode[] = [];
   if (wasOpen(election, since, 0) && wasOpen(election, now)) {
     if (isRecovery(run)) reasons.push(...BEFORE_ELECTION);
-    if (run.request.repair === 'form-cluster')
+    if (operationOf(run.request).formsCluster && !isQuorumRepair(run.request))
       reasons.push('BootstrapExpectUnmet');
     if (isEmpty) reasons.push('AllLost');
   }
   const keepsEarlierLoss =
-    run.request.repair === 'quorum' &&
+    isQuorumRepair(run.request) &&
     Date.parse(totalLossOf(inputs.raft)?.at ?? '') < Date.parse(run.approvedAt);
   // Without a cluster ID, the loss lasts until the run has accepted it or verified the data.
   if (
@@ -283,7 +286,7 @@ function storageReasons(
   }
   // The controller cannot update a pod that predates its PVC template.
   if (
-    run.request.repair === 'add-storage' &&
+    operationOf(run.request).addsClaimTemplate &&
     replicas.every(it => it.mode !== 'RolloutStuck')
   )
     reasons.push('RolloutStuck');

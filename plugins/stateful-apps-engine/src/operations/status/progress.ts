@@ -5,6 +5,8 @@ import {
   asSentence,
   hasTrait,
   isForwardOnly,
+  isQuorumRepair,
+  isRestore,
   RepairAction,
   RepairNote,
   RepairRun,
@@ -17,11 +19,11 @@ import { awaitsServers, currentStep, dueSince } from '../steps/progress';
 import { STEPS } from '../steps/STEPS';
 
 /** What a run is doing, as the start of a sentence. */
-export function activityOf({ request: { repair } }: RepairRun): string {
-  if (repair === 'quorum') return 'Repairing the quorum';
-  if (repair === 'restore') return 'Restoring a backup';
+export function activityOf({ request }: RepairRun): string {
+  if (isQuorumRepair(request)) return 'Repairing the quorum';
+  if (isRestore(request)) return 'Restoring a backup';
   // A newer backend may have stored an operation that this one lacks.
-  return PLANNERS[repair]?.activity ?? `Running ${repair}`;
+  return PLANNERS[request.repair]?.activity ?? `Running ${request.repair}`;
 }
 
 /** For example "Upgrading Consul, step 5 of 11." */
@@ -52,7 +54,7 @@ export function describeData(run: RepairRun): string {
   const swap = stepOf(run, 'swap-volumes') ?? restore;
   if (restore?.outcome === 'done' && swap?.outcome === 'done')
     return describeRestored(run);
-  if (run.request.repair !== 'quorum')
+  if (!isQuorumRepair(run.request))
     return restore ? 'The data is not restored yet.' : '';
   const copy = stepOf(run, 'prove-copy') ?? stepOf(run, 'save-data');
   return copy?.outcome === 'done' || isForwardOnly(run)

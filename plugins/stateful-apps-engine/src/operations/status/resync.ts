@@ -1,4 +1,4 @@
-import { offerRepairs, RepairRequest } from '../../common';
+import { offersOf, RepairRequest } from '../../common';
 import { Assessment } from '../../status/assessApp';
 import { isLive } from '../../status/contextQueries';
 import { createContext } from '../../status/createContext';
@@ -26,9 +26,7 @@ export function suggestResync({ inputs, view }: Assessment): RepairRequest[] {
         );
       }),
   );
-  return offerRepairs(view).filter(
-    it =>
-      it.repair === 'refresh-volume' &&
-      lost.some(({ ordinal }) => ordinal === it.ordinal),
+  return offersOf('refresh-volume', view).filter(it =>
+    lost.some(({ ordinal }) => ordinal === it.ordinal),
   );
 }

@@ -2,10 +2,14 @@ import {
   AppInputs,
   AppView,
   GuardResult,
+  isQuorumRepair,
+  isRemedyFor,
+  isRestore,
   offerRepairs,
+  offersOf,
   offerVolumeOperations,
+  operationOf,
   RepairGuard,
-  RepairKind,
   RepairPlan,
   RepairRequest,
   RepairRun,
@@ -14,18 +18,6 @@ import {
 } from '../../common';
 import { planRepair } from '../plan/planRepair';
 import { repeatOf, repeatOrUndo } from '../planners/finish/unfinished';
-
-/** The operation that answers a reason of an app or a replica. */
-const REMEDIES = new Map<string, RepairKind>([
-  ['VolumeFull', 'expand-volumes'],
-  ['VolumeFilling', 'expand-volumes'],
-  ['VolumeResizeFailed', 'expand-volumes'],
-  ['VolumeResizePending', 'restart-pod'],
-  ['CertificateExpired', 'renew-certificate'],
-  ['GhostPeer', 'remove-peer'],
-  ['StuckOnLostNode', 'release-pod'],
-  ['ClaimLost', 'recreate-claim'],
-]);
 
 const keyOf = (request: RepairRequest): string =>
   JSON.stringify(Object.entries(request).sort());
@@ -40,7 +32,7 @@ export function suggestForStatus(view: AppView): RepairRequest[] {
   if (verdict.reason === 'Healthy') return [];
   const offers = [...offerVolumeOperations(view), ...offerRepairs(view)];
   // A terminating PVC is urgent whatever else is wrong, and no pod may stop before its rescue.
-  const rescues = offers.filter(it => it.repair === 'rescue-claim');
+  const rescues = offersOf('rescue-claim', view);
   if (rescues.length > 0) return rescues;
   if (kind === 'consul' && verdict.reason === 'QuorumLost')
     return [{ repair: 'quorum' }];
@@ -49,11 +41,11 @@ export function suggestForStatus(view: AppView): RepairRequest[] {
   );
   const remedies = offers.filter(
     request =>
-      !(isDeferred && request.repair === 'expand-volumes') &&
+      !(isDeferred && 'size' in request) &&
       ('ordinal' in request
         ? identities.filter(it => it.ordinal === request.ordinal)
         : [verdict, ...identities]
-      ).some(({ reason }) => REMEDIES.get(reason) === request.repair),
+      ).some(({ reason }) => isRemedyFor(reason, request)),
   );
   return distinct([...(verdict.next?.requests ?? []), ...remedies]);
 }
@@ -98,7 +90,7 @@ export function withWaysForward(
     return distinct([...next, ...remedies]).filter(candidate => {
       if (path.includes(keyOf(candidate))) return false;
       // These plans require a backup or the app's objects, which only the backend reads.
-      if (['restore', 'update', 'renew-certificate'].includes(candidate.repair))
+      if (isRestore(candidate) || operationOf(candidate).readsAppObjects)
         return true;
       const other = planRepair(inputs, candidate);
       return (
@@ -134,17 +126,15 @@ export function suggestAfterRun(
   view: AppView,
 ): RepairRequest[] {
   if (run.state === 'running' || run.state === 'done') return [];
-  const { repair } = run.request;
   if (view.operation?.id === run.id && stepOf(run, 'restore-keys')?.startedAt)
     return repeatOrUndo(run);
   // A quorum repair applies only while the status asks for it.
   const canRepeat =
     run.state === 'stopped' &&
-    repair !== 'quorum' &&
+    !isQuorumRepair(run.request) &&
     !run.isBackupRefused &&
     view.operation?.id !== run.id &&
-    (['restart', 'add-storage', 'restore-volumes'].includes(repair) ||
-      startedChanges(run).length === 0);
+    (operationOf(run.request).isRepeatable || startedChanges(run).length === 0);
   return canRepeat
     ? [repeatOf(run.request)]
     : (view.verdict.next?.requests ?? []);

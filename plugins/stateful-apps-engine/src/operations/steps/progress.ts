@@ -1,5 +1,7 @@
 import {
   AppInputs,
+  isQuorumRepair,
+  operationOf,
   RepairPlan,
   RepairRun,
   RepairStepRun,
@@ -119,7 +121,7 @@ export function isRecovery({
   plan,
 }: Pick<RepairRun, 'request' | 'plan'>): boolean {
   return (
-    ['quorum', 'form-cluster'].includes(request.repair) ||
+    operationOf(request).formsCluster ||
     plan.steps.some(it => it.action?.type === 'restore-snapshot')
   );
 }
@@ -144,9 +146,7 @@ export function joinStep({ steps }: RepairPlan): number {
 
 /** Whether a quorum repair has its data back, and waits for the other servers. */
 export function awaitsServers(run: RepairRun): boolean {
-  return (
-    run.request.repair === 'quorum' && currentStep(run) === joinStep(run.plan)
-  );
+  return isQuorumRepair(run.request) && currentStep(run) === joinStep(run.plan);
 }
 
 /** Whether a rebuild has deleted the servers, and has not restored their data. */

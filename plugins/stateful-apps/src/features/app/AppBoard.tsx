@@ -16,6 +16,7 @@ import {
 import {
   offerRepairs,
   offerVolumeOperations,
+  operationOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, Suspense, useMemo } from 'react';
 import { Helmet } from 'react-helmet';
@@ -154,7 +155,8 @@ export function AppBoard(
       requests:
         view && !isGone
           ? [...offerRepairs(view), ...offerVolumeOperations(view)].filter(
-              it => mayUpdate || it.repair !== 'update',
+              it =>
+                mayUpdate || !operationOf(it).permissions?.includes('change'),
             )
           : [],
     }),

@@ -5,6 +5,10 @@ import {
   RepairRequest,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  isQuorumRepair,
+  isRestore,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useText } from '../../hooks/useText';
 import { NextButtons } from '../operations/OfferButtons';
 import { RepairButton } from '../operations/RepairButton';
@@ -28,7 +32,7 @@ export function StatusActions(props: {
   const requests = verdict.next?.requests ?? [];
   const labelOf = (request: RepairRequest) => {
     if (request.repair !== operation?.repair) return undefined;
-    if (request.repair !== 'restore') return t('diagnosis.finish');
+    if (!isRestore(request)) return t('diagnosis.finish');
     return request === requests[0]
       ? t('diagnosis.retry')
       : t('backups.restore.undo');
@@ -41,7 +45,7 @@ export function StatusActions(props: {
         repairButton
       )}
       <NextButtons
-        requests={requests.filter(it => it.repair !== 'quorum')}
+        requests={requests.filter(it => !isQuorumRepair(it))}
         labelOf={labelOf}
       />
       {operation && (

@@ -1,6 +1,14 @@
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  RepairKind,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  operationOf,
+  RequestOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useContext } from 'react';
 import { useText } from '../../hooks/useText';
 import { repairName } from './model/repairName';
@@ -27,22 +35,26 @@ interface Look {
 }
 
 /** A button for each offered operation that matches. Each opens its plan, except that a snapshot starts at once. */
-export function OfferButtons(
-  props: Look & { matches: (request: RepairRequest) => boolean },
+export function OfferButtons<K extends RepairKind>(
+  props: Look & { of?: K; matches?: (request: RequestOf<K>) => boolean },
 ) {
-  const { matches, ...look } = props;
+  const { of, matches = () => true, ...look } = props;
   const { app, requests } = useContext(RepairOffers);
   if (!app) return null;
   return (
     <>
-      {requests.filter(matches).map(request => (
-        <OfferButton
-          key={JSON.stringify(request)}
-          app={app}
-          request={request}
-          {...look}
-        />
-      ))}
+      {requests
+        .filter(
+          it => it.repair === (of ?? it.repair) && matches(it as RequestOf<K>),
+        )
+        .map(request => (
+          <OfferButton
+            key={JSON.stringify(request)}
+            app={app}
+            request={request}
+            {...look}
+          />
+        ))}
     </>
   );
 }
@@ -60,8 +72,7 @@ export function NextButtons(props: {
     <>
       {requests.map((request, index) => {
         const isFinish =
-          request.repair === 'update' &&
-          Object.keys(request.settings).length === 0;
+          'settings' in request && Object.keys(request.settings).length === 0;
         return (
           <OfferButton
             key={JSON.stringify(request)}
@@ -90,7 +101,7 @@ function OfferButton(
     size: isUrgent ? 'medium' : 'small',
     className: classes.root,
   } as const;
-  if (request.repair === 'snapshot-volumes') {
+  if (operationOf(request).startsAtOnce) {
     return <SnapshotButton {...look} app={app} request={request} />;
   }
   return (

@@ -14,6 +14,11 @@ import {
   RepairRequest,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  isRestore,
+  operationOf,
+  takes,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useContext, useId, useState } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
@@ -132,9 +137,9 @@ const usePlanDialogStyles = makeStyles(
 
 /** A form opens with the app's current value, whose refusal is not the user's mistake. */
 function isCurrentValue(view: AppView, request: RepairRequest): boolean {
-  if (request.repair === 'scale') return request.replicas === view.set.replicas;
+  if ('replicas' in request) return request.replicas === view.set.replicas;
   return (
-    request.repair === 'upgrade' &&
+    'image' in request &&
     view.identities.every(({ pod }) => pod?.image === request.image)
   );
 }
@@ -148,22 +153,22 @@ function ParameterForm(props: {
   const { request, onEdit, onAsk } = props;
   return (
     <>
-      {request.repair === 'scale' && (
+      {'replicas' in request && (
         <ReplicasField
           replicas={request.replicas}
           onChange={replicas => {
             onEdit(replicas !== undefined);
-            if (replicas !== undefined) onAsk({ repair: 'scale', replicas });
+            if (replicas !== undefined) onAsk({ ...request, replicas });
           }}
         />
       )}
       {'size' in request && (
         <SizeForm request={request} onEdit={onEdit} onAsk={onAsk} />
       )}
-      {request.repair === 'snapshot-volumes' && (
+      {takes(request, 'name') && (
         <SnapshotForm request={request} onEdit={onEdit} onAsk={onAsk} />
       )}
-      {request.repair === 'upgrade' && (
+      {'image' in request && (
         <ImageForm image={request.image} onEdit={onEdit} onAsk={onAsk} />
       )}
     </>
@@ -220,13 +225,12 @@ export function PlanDialog(props: {
   const { view, onAsk, onClose } = props;
   // Edited settings can be too large for the URL, which holds all other requests.
   const [update, setUpdate] = useState<RepairRequest>();
-  const request =
-    (props.request.repair === 'update' && update) || props.request;
+  const request = ('settings' in props.request && update) || props.request;
   const { ref } = view;
   const classes = usePlanDialogStyles();
   const t = useText();
   const id = useId();
-  const { value: backups } = useBackups(view, request.repair === 'restore');
+  const { value: backups } = useBackups(view, isRestore(request));
   const answer = useRepairPlan(view, request);
   const off =
     props.off ?? backups?.denied.restore ?? answer.value?.missingAccess;
@@ -235,7 +239,7 @@ export function PlanDialog(props: {
   const { plan } = displayed;
   const current = useCurrentSettings(view, plan);
   const isUnedited =
-    request.repair === 'update'
+    'settings' in request
       ? // Without edits, there is a plan only if a paused rollout can be finished.
         current &&
         !update &&
@@ -276,7 +280,7 @@ export function PlanDialog(props: {
       </DialogTitle>
       <DialogContent dividers>
         <ParameterForm request={request} onEdit={setInputValid} onAsk={onAsk} />
-        {request.repair === 'update' && current && (
+        {'settings' in request && current && (
           <SettingsForm
             requested={request.settings}
             current={current}
@@ -284,7 +288,7 @@ export function PlanDialog(props: {
             onAsk={setUpdate}
           />
         )}
-        {request.repair === 'restore' && (
+        {isRestore(request) && (
           <RestorePreview view={view} request={request} backup={plan?.backup} />
         )}
         <AsyncContent answer={{ ...answer, value: plan }} of="repair">
@@ -296,9 +300,9 @@ export function PlanDialog(props: {
                 plan={shown}
                 off={off}
                 isHarmless={approval.asks === 'none'}
-                isOutage={request.repair === 'scale' && request.replicas === 0}
+                isOutage={'replicas' in request && request.replicas === 0}
                 minorLoss={
-                  request.repair === 'delete-copy'
+                  operationOf(request).losesOnlyCopy
                     ? t('repair.onlyCopyLost')
                     : undefined
                 }
@@ -318,7 +322,7 @@ export function PlanDialog(props: {
                     id={`${id}-consent`}
                     plan={shown}
                     setName={approval.asks === 'name' ? ref.name : undefined}
-                    scrollsIntoView={request.repair === 'update'}
+                    scrollsIntoView={'settings' in request}
                     draft={approval.draft}
                     onChange={approval.setDraft}
                     onApprove={approval.approve}

@@ -1,4 +1,5 @@
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import { operationOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { createContext, lazy, Suspense, useContext, useState } from 'react';
 import { MenuButton, MenuEntry } from '../../components/MenuButton';
 import { useText } from '../../hooks/useText';
@@ -25,10 +26,7 @@ export function RepairMenu(props: { name: string; ordinal?: number }) {
   const { app, requests } = useContext(RepairOffers);
   const offered = requests.filter(
     request =>
-      // There can be many leftover PVCs and snapshots, so the Volumes sub-tab offers their operations.
-      request.repair !== 'delete-claim' &&
-      request.repair !== 'delete-copy' &&
-      !('snapshot' in request) &&
+      !operationOf(request).isOnVolumesTab &&
       ('ordinal' in request ? request.ordinal : undefined) === props.ordinal,
   );
   // The dialog outlasts the menu, which a deleted app no longer has.
@@ -67,7 +65,7 @@ function OfferedMenu(props: {
   const entries: MenuEntry[] = requests.map(request => ({
     key: JSON.stringify(request),
     label: t('repair.opens', { what: repairName(request, app, t) }),
-    disabled: request.repair === 'roll-back' && cannotRollBack,
+    disabled: operationOf(request).isRollback && cannotRollBack,
     onClick: () => show({ request }),
   }));
   if (canDelete && ordinal === undefined)

@@ -5,6 +5,7 @@ import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   caveatsOfRun,
   describeRun,
+  isRestore,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { useState } from 'react';
 import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
@@ -229,14 +230,12 @@ export function RunProgress(props: {
       {!isFolded && summary}
       <NextButtons
         // The undo of a restore has its own button below.
-        requests={
-          run.request.repair === 'restore' ? run.next?.slice(0, 1) : run.next
-        }
+        requests={isRestore(run.request) ? run.next?.slice(0, 1) : run.next}
         labelOf={it =>
           it.repair === run.request.repair ? t('diagnosis.retry') : undefined
         }
       />
-      {!isRunning && run.request.repair === 'restore' && (
+      {!isRunning && isRestore(run.request) && (
         <RestoreFollowUp run={run} request={run.request} />
       )}
       {isFolded ? (

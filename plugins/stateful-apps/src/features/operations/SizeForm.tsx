@@ -4,6 +4,7 @@ import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   checkQuantity,
   normalizeQuantity,
+  takes,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
@@ -56,7 +57,7 @@ export function SizeForm(props: {
     setPending(false);
     onEdit(true);
     onAsk(
-      request.repair === 'add-storage'
+      takes(request, 'storageClass')
         ? { ...request, size, storageClass }
         : { ...request, size },
     );
@@ -75,7 +76,7 @@ export function SizeForm(props: {
         helperText={problem?.replaceAll('`', '') ?? t('repair.size.help')}
         onChange={({ target }) => edit({ size: target.value })}
       />
-      {request.repair === 'add-storage' && (
+      {takes(request, 'storageClass') && (
         <TextField
           id={`${id}-class`}
           margin="dense"

@@ -17,7 +17,7 @@ import { useOpenRepair } from './useOpenRepair';
 export function SnapshotButton(
   props: ButtonProps & {
     app: AppRef;
-    request: Extract<RepairRequest, { repair: 'snapshot-volumes' }>;
+    request: RepairRequest;
   },
 ) {
   const { app, request, ...look } = props;

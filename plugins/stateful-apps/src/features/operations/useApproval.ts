@@ -62,7 +62,7 @@ export function useConsent(
     ...(asks !== 'name' && { name: ref.name }),
     ...(asks === 'none' && {
       reason: t(
-        request.repair === 'set-schedule'
+        'schedule' in request
           ? 'repair.schedule.reason'
           : 'repair.snapshot.reason',
       ),
@@ -73,7 +73,7 @@ export function useConsent(
       plan !== undefined &&
       !plan.wait &&
       // Its dialog always has a fresh plan, and may not know the server's clock.
-      request.repair !== 'set-schedule' &&
+      !('schedule' in request) &&
       Date.parse(plan.expiresAt) <= now + ahead,
   );
   const missing = plan?.wait

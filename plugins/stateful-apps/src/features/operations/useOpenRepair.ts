@@ -4,8 +4,10 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  findOperation,
+  ALL_OPERATIONS,
+  isRestore,
   OPERATION_PARAMETERS,
+  operationOf,
   OperationParameter,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { useMemo } from 'react';
@@ -35,27 +37,21 @@ export function readOpenRepair(
   const id = stringifyAppRef(app);
   const repair = parameters.get('repair');
   if (!repair || (parameters.get('app') ?? id) !== id) return undefined;
-  if (repair === 'restore') return { request: readRestore(parameters) };
-  if (repair === 'quorum') return { request: { repair } };
-  const operation = findOperation(repair);
-  if (!operation) return { id: repair };
-  const { required, optional = [] } = operation;
-  const read = (name: OperationParameter) => {
+  if (!Object.hasOwn(ALL_OPERATIONS, repair)) return { id: repair };
+  const named = { repair } as RepairRequest;
+  if (isRestore(named)) return { request: readRestore(parameters) };
+  const read = (name: string) => {
     const value = parameters.get(name) ?? '';
-    const { type } = OPERATION_PARAMETERS[name];
-    if (type === 'object') return { [name]: readSettings(value) };
-    return { [name]: type === 'count' ? parseInt(value, 10) : value };
+    const { type } = OPERATION_PARAMETERS[name as OperationParameter];
+    if (type === 'settings') return readSettings(value);
+    return type === 'count' ? parseInt(value, 10) : value;
   };
-  return {
-    request: {
-      repair,
-      ...(required && read(required)),
-      ...Object.assign(
-        {},
-        ...optional.filter(it => parameters.get(it)).map(read),
-      ),
-    } as RepairRequest,
-  };
+  const values = Object.entries(operationOf(named).parameters ?? {})
+    .filter(
+      ([name, presence]) => presence === 'required' || parameters.get(name),
+    )
+    .map(([name]) => [name, read(name)]);
+  return { request: { ...named, ...Object.fromEntries(values) } };
 }
 
 /** A link that was cut off opens the form with the current settings. */

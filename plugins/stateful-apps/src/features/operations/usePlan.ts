@@ -3,6 +3,7 @@ import {
   RepairPlanView,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
+import { operationOf } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   useCallback,
   useContext,
@@ -90,7 +91,7 @@ export function useRepairPlan(
     [request],
   );
   // These plans include dry runs, which are too costly to repeat for every probe.
-  const isCostly = ['update', 'renew-certificate'].includes(request.repair);
+  const isCostly = operationOf(request).readsAppObjects;
   const { value, ...answer } = useAppQuery(
     ref,
     isCostly ? turn : `${revision} ${turn}`,

@@ -4,6 +4,7 @@ import Typography from '@material-ui/core/Typography';
 import ExpandLessIcon from '@material-ui/icons/ExpandLess';
 import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '@stateful-apps/backstage-plugin-common';
+import { isRemedyFor } from '@stateful-apps/backstage-plugin-common/internal';
 import classNames from 'classnames';
 import { useState } from 'react';
 import { Collapsible } from '../../components/Collapsible';
@@ -13,7 +14,6 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
-import { isRemedyFor } from '../operations/model/remedies';
 import { NextButtons, OfferButtons } from '../operations/OfferButtons';
 import { AdviceEntryModel } from './model';
 

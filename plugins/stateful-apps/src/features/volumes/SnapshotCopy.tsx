@@ -45,10 +45,7 @@ export function SnapshotCopy({ view }: { view: AppView }) {
           copyLabel={t('volumes.copy.copyCommand')}
         />
       )}
-      <OfferButtons
-        label={t('volumes.delete')}
-        matches={it => it.repair === 'delete-copy'}
-      />
+      <OfferButtons label={t('volumes.delete')} of="delete-copy" />
     </Section>
   );
 }

@@ -54,11 +54,8 @@ function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
   const restore = (label: string, only?: number) => (
     <OfferButtons
       label={label}
-      matches={it =>
-        it.repair === 'restore-volumes' &&
-        it.snapshot === set &&
-        it.ordinal === only
-      }
+      of="restore-volumes"
+      matches={it => it.snapshot === set && it.ordinal === only}
     />
   );
   return (
@@ -66,17 +63,15 @@ function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
       {restore(t('volumes.snapshots.restore'), ordinal)}
       <OfferButtons
         label={t('volumes.snapshots.copy')}
-        matches={it =>
-          it.repair === 'copy-snapshot' &&
-          it.snapshot === set &&
-          it.ordinal === ordinal
-        }
+        of="copy-snapshot"
+        matches={it => it.snapshot === set && it.ordinal === ordinal}
       />
       {props.isFirst && restore(t('volumes.snapshots.restoreAll'))}
       {props.isFirst && (
         <OfferButtons
           label={t('volumes.snapshots.deleteSet')}
-          matches={it => it.repair === 'delete-snapshot' && it.snapshot === set}
+          of="delete-snapshot"
+          matches={it => it.snapshot === set}
         />
       )}
     </>
@@ -93,9 +88,8 @@ export function Snapshots({ view }: { view: AppView }) {
   return (
     <Section title={title} description={t('volumes.snapshots.description')}>
       <OfferButtons
-        matches={it =>
-          it.repair === 'snapshot-volumes' && it.ordinal === undefined
-        }
+        of="snapshot-volumes"
+        matches={it => it.ordinal === undefined}
       />
       {(unavailable || items.length === 0) && (
         <Typography variant="body2">
@@ -168,10 +162,8 @@ export function ReplacedVolumes({ claims }: { claims: ClaimView[] }) {
           <>
             <OfferButtons
               label={t(`volumes.replaced.${replacedBy}.one`)}
-              matches={it =>
-                it.repair === 'restore-volumes' &&
-                name.endsWith(`-${it.ordinal}-${it.snapshot}`)
-              }
+              of="restore-volumes"
+              matches={it => name.endsWith(`-${it.ordinal}-${it.snapshot}`)}
             />
             {claims.find(it => it.replacedIn === replacedIn)?.name === name && (
               <OfferButtons
@@ -181,16 +173,16 @@ export function ReplacedVolumes({ claims }: { claims: ClaimView[] }) {
                     ? `volumes.replaced.${replacedBy}.all`
                     : `volumes.replaced.${replacedBy}.one`,
                 )}
+                of="restore-volumes"
                 matches={it =>
-                  it.repair === 'restore-volumes' &&
-                  it.snapshot === replacedIn &&
-                  it.ordinal === undefined
+                  it.snapshot === replacedIn && it.ordinal === undefined
                 }
               />
             )}
             <OfferButtons
               label={t('volumes.delete')}
-              matches={it => it.repair === 'delete-claim' && it.claim === name}
+              of="delete-claim"
+              matches={it => it.claim === name}
             />
           </>
         )}

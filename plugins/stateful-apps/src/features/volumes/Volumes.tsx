@@ -29,7 +29,8 @@ function LeftoverClaims(props: { claims: ClaimView[] }) {
         action={({ name }) => (
           <OfferButtons
             label={t('volumes.delete')}
-            matches={it => it.repair === 'delete-claim' && it.claim === name}
+            of="delete-claim"
+            matches={it => it.claim === name}
           />
         )}
       />
@@ -69,9 +70,8 @@ export function Volumes({ view }: { view: AppView }) {
   return (
     <>
       <Section title={t('volumes.title')} isTitleHidden>
-        <OfferButtons
-          matches={it => 'size' in it || it.repair === 'rescue-claim'}
-        />
+        <OfferButtons of="rescue-claim" />
+        <OfferButtons matches={it => 'size' in it} />
         {rows.length === 0 ? (
           <Typography variant="body2">{t('volumes.none')}</Typography>
         ) : (

@@ -232,6 +232,7 @@ export class ScheduleRig {
       volumeFacts: {
         addTo: async inputs => ({
           ...inputs,
+          pendingClaims: this.#appOf(inputs.ref).pendingClaims,
           claimUsers: this.#appOf(inputs.ref).otherUsers,
         }),
       },

@@ -120,9 +120,11 @@ export class SimulatedApp {
     });
   }
 
+  pendingClaims: ClaimFacts[] = [];
+
   /** Adds a Pending PVC that waits for a snapshot, or removes it. */
   awaitSnapshot(sourceSnapshot: string | undefined): void {
-    this.objects.snapshots!.pendingClaims = sourceSnapshot
+    this.pendingClaims = sourceSnapshot
       ? [{ ...this.#template, name: 'copy', phase: 'Pending', sourceSnapshot }]
       : [];
   }

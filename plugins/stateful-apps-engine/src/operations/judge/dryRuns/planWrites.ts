@@ -1,6 +1,8 @@
 import {
   AppInputs,
   isForwardOnly,
+  isQuorumRepair,
+  isRestore,
   RawSet,
   RawTemplate,
   RepairAction,
@@ -144,10 +146,10 @@ export function scopeToRecheck(
 ): WriteScope | undefined {
   const steps = run.plan.steps.slice(step);
   const [{ action, isPointOfNoReturn }] = steps;
-  const isRecovery = run.request.repair === 'quorum';
+  const isRecovery = isQuorumRepair(run.request);
   if (!action || run.steps[step].startedAt) return undefined;
   // The restore of a backup needs no write to Kubernetes.
-  if (run.request.repair === 'restore') return undefined;
+  if (isRestore(run.request)) return undefined;
   // The rollback of these two steps depends on admission too.
   const isHardToUndo =
     action.type === 'reserve-volumes' || action.type === 'recreate-set';

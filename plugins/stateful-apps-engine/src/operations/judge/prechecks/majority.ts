@@ -210,9 +210,7 @@ function bootstrapGuard(
   // The status asks for it only if no leftover PVC or outside server can bring other data.
   const isAskedFor =
     reason === 'BootstrapExpectUnmet' &&
-    next?.requests?.some(
-      it => it.repair === 'scale' && it.replicas === replicas,
-    );
+    next?.requests?.some(it => 'replicas' in it && it.replicas === replicas);
   const isAllKnown =
     consul?.views.length === context.slots.length &&
     (context.set.claimTemplates.length === 0 ||

@@ -2,6 +2,7 @@ import {
   GuardResult,
   isForwardOnly,
   knownLosses,
+  operationOf,
   RepairAction,
   RepairPlan,
   RepairRun,
@@ -9,10 +10,10 @@ import {
   stepOf,
 } from '../../../common';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
 import { currentStep } from '../../steps/progress';
@@ -170,19 +171,20 @@ function finishRescue(subject: OperationCase, run: RepairRun): OperationResult {
 }
 
 /** Reads only the cluster, because the run may be another Backstage's, or an operator's own commands. */
-function cleanUp(subject: OperationCase): OperationResult {
+function cleanUp(subject: OperationCase<'stoppedRuns'>): OperationResult {
   const { set, inputs } = subject.context;
   const removals = [
     ...selectorSteps(set, blockedServices(inputs), 'release-clients'),
     ...(inputs.rescuePods ?? []).map(name => removeRescueStep(set, name)),
   ];
   // A paused rollout is finished by its own operation, which also reaches the rest of its goal.
-  const next = (inputs.stoppedRuns ?? [])
+  const { stoppedRuns = [] } = subject.facts;
+  const next = stoppedRuns
     .flatMap(
       run =>
         pausedRollout(run, { view: subject.view, inputs })?.next.requests ?? [],
     )
-    .filter(it => it.repair !== 'finish');
+    .filter(it => !operationOf(it).continuesRun);
   if (next.length > 0 && removals.length === 0)
     return failedGuard(
       'Applies',
@@ -199,7 +201,7 @@ function cleanUp(subject: OperationCase): OperationResult {
       'Applies',
       'No operation has left anything to finish here.',
     );
-  const { stoppedRuns = [], raft } = inputs;
+  const { raft } = inputs;
   const isSeenRestored =
     stoppedRuns[0] &&
     stepOf(stoppedRuns[0], 'restore-snapshot')?.outcome === 'done' &&
@@ -228,12 +230,12 @@ function cleanUp(subject: OperationCase): OperationResult {
   };
 }
 
-function planFinish(subject: OperationCase): OperationResult {
+function planFinish(subject: OperationCase<'stoppedRuns'>): OperationResult {
   const {
     view,
     context: { inputs },
   } = subject;
-  for (const run of inputs.stoppedRuns ?? []) {
+  for (const run of subject.facts.stoppedRuns ?? []) {
     if (emptyRebuild(run, { view, inputs })) return finishRebuild(subject, run);
     if (!reservedVolume(run, { inputs })) continue;
     return (
@@ -244,8 +246,9 @@ function planFinish(subject: OperationCase): OperationResult {
   return cleanUp(subject);
 }
 
-export const finishPlanner: Planner<'finish'> = {
+export const finishPlanner = definePlanner('finish', {
+  needs: ['stoppedRuns'],
   activity: 'Finishing an operation',
   plan: planFinish,
   result: run => ['The operation is finished.', ...knownLosses(run)].join(' '),
-};
+});

@@ -3,9 +3,11 @@ import {
   AppInputs,
   AppVerdict,
   hasTrait,
+  isRestore,
   LABEL_HELD,
   LABEL_RESCUE,
   listNames,
+  operationOf,
   RepairRequest,
   RepairRun,
   stepOf,
@@ -38,11 +40,11 @@ function finishing(
   isRolledOut: boolean,
 ): RepairRequest {
   const { request } = run;
-  if (isRolledOut && (isRecovery(run) || request.repair === 'finish'))
+  const { continuesRun, isRollback, resumesRollout } = operationOf(request);
+  if (isRolledOut && (isRecovery(run) || continuesRun))
     return { repair: 'finish' };
-  if (request.repair === 'roll-back' && !stepOf(run, 'change-set')?.startedAt)
-    return request;
-  if (request.repair === 'update') {
+  if (isRollback && !stepOf(run, 'change-set')?.startedAt) return request;
+  if ('settings' in request) {
     if (stepOf(run, 'apply-settings')?.outcome !== 'done') return request;
     // That step writes all settings but the number of replicas.
     const left = Object.entries(request.settings).filter(
@@ -51,14 +53,12 @@ function finishing(
     );
     return { repair: 'update', settings: Object.fromEntries(left) };
   }
-  return request.repair === 'upgrade' || request.repair === 'add-storage'
-    ? request
-    : { repair: 'restart' };
+  return resumesRollout ? request : { repair: 'restart' };
 }
 
 /** A request to run again. Each restore decides for itself whether to skip its safety backup. */
 export function repeatOf(request: RepairRequest): RepairRequest {
-  if (request.repair !== 'restore') return request;
+  if (!isRestore(request)) return request;
   const { safetyBackup: _skipped, ...repeated } = request;
   return repeated;
 }
@@ -102,9 +102,11 @@ export function pausedRollout(
       pod &&
       !outdated.some(it => it.uid === pod.uid),
   );
+  const { addsClaimTemplate, isRollback } = operationOf(run.request);
   const canRollBack =
     !isRecovery(run) &&
-    !['add-storage', 'roll-back'].includes(run.request.repair) &&
+    !addsClaimTemplate &&
+    !isRollback &&
     (outdated.length > 0 || status.updateRevision !== run.plan.revision);
   const back: RepairRequest[] = canRollBack ? [{ repair: 'roll-back' }] : [];
   const keep =
@@ -227,7 +229,7 @@ function partialRestore(
   const { request, safetyBackup } = run;
   const write = stepOf(run, 'restore-backup', 'restore-keys');
   if (
-    request.repair !== 'restore' ||
+    !isRestore(request) ||
     !write?.startedAt ||
     run.steps.every(it => it.outcome && it.outcome !== 'failed') ||
     isLossAccepted({ at: run.endedAt ?? write.startedAt }, inputs)
@@ -255,7 +257,7 @@ export function repeatOrUndo({
   request,
   safetyBackup,
 }: RepairRun): RepairRequest[] {
-  if (request.repair !== 'restore') return [];
+  if (!isRestore(request)) return [];
   return [
     repeatOf(request),
     ...(safetyBackup ? [{ ...request, backup: safetyBackup }] : []),

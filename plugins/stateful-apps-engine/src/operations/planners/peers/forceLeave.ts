@@ -1,10 +1,10 @@
 import { evidence } from '../../../status/evidence';
 import { leaveCommand } from '../../facts/commands';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import {
   hasLeaderGuard,
@@ -95,8 +95,9 @@ function planForceLeave(
   };
 }
 
-export const forceLeavePlanner: Planner<'force-leave'> = {
+export const forceLeavePlanner = definePlanner('force-leave', {
+  needs: [],
   activity: 'Removing a failed member',
   plan: (subject, { member }) => planForceLeave(subject, member),
   result: () => 'Removed the failed member.',
-};
+});

@@ -2,10 +2,10 @@ import { execCommand, GuardResult, quote } from '../../../common';
 import { configurationFact } from '../../../status/consul/evidence';
 import { ServerStatus } from '../../../status/consul/serverStatus';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import {
   hasLeaderGuard,
@@ -104,8 +104,9 @@ function planRemovePeer(
   };
 }
 
-export const removePeerPlanner: Planner<'remove-peer'> = {
+export const removePeerPlanner = definePlanner('remove-peer', {
+  needs: [],
   activity: 'Removing a stale peer',
   plan: (subject, { nodeId }) => planRemovePeer(subject, nodeId),
   result: () => 'Removed the stale Raft peer.',
-};
+});

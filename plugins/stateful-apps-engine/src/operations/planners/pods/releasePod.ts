@@ -10,10 +10,10 @@ import { keepsData } from '../../../forecast/replicaFacts';
 import { isLive, unknownReason } from '../../../status/contextQueries';
 import { askToConfirm, findLostHost } from '../../facts/fencing/lostHosts';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { awaitHealthyStep, deletePodsStep } from '../shared/steps';
 import { podOf } from '../shared/targets';
@@ -166,8 +166,9 @@ function planReleasePod(
   };
 }
 
-export const releasePodPlanner: Planner<'release-pod'> = {
+export const releasePodPlanner = definePlanner('release-pod', {
+  needs: [],
   activity: 'Force-deleting a pod',
   plan: (subject, { ordinal }) => planReleasePod(subject, ordinal),
   result: ({ ref }, { ordinal }) => `Force-deleted pod ${ref.name}-${ordinal}.`,
-};
+});

@@ -3,10 +3,10 @@ import { IdentitySlot } from '../../../status/context';
 import { isReady } from '../../../status/identityState';
 import { roleRank } from '../../../status/replication/roles';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { activeSource, missingPause } from '../../facts/sourcePause';
 import {
@@ -211,14 +211,16 @@ function planRestart(subject: OperationCase): OperationResult {
   };
 }
 
-export const restartPodPlanner: Planner<'restart-pod'> = {
+export const restartPodPlanner = definePlanner('restart-pod', {
+  needs: [],
   activity: 'Restarting a pod',
   plan: (subject, { ordinal }) => planRestartPod(subject, ordinal),
   result: ({ ref }, { ordinal }) => `Replaced pod ${ref.name}-${ordinal}.`,
-};
+});
 
-export const restartPlanner: Planner<'restart'> = {
+export const restartPlanner = definePlanner('restart', {
+  needs: [],
   activity: 'Restarting all pods',
   plan: planRestart,
   result: () => 'The rolling restart has finished.',
-};
+});

@@ -11,10 +11,10 @@ import { isReady } from '../../../status/identityState';
 import { assessPatroni } from '../../../status/replication/patroni';
 import { WAITS } from '../../../status/waits/WAITS';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
 import { consulImage } from '../../judge/risks/downgrade';
@@ -282,14 +282,16 @@ function revertedImage(
   };
 }
 
-export const freeRolloutPlanner: Planner<'free-rollout'> = {
+export const freeRolloutPlanner = definePlanner('free-rollout', {
+  needs: [],
   activity: 'Unblocking the rollout',
   plan: planFreeRollout,
   result: () => 'Deleted the pods that blocked the rollout.',
-};
+});
 
-export const rollBackPlanner: Planner<'roll-back'> = {
+export const rollBackPlanner = definePlanner('roll-back', {
+  needs: [],
   activity: 'Rolling back',
   plan: planRollBack,
   result: () => 'The earlier pod template is restored.',
-};
+});

@@ -6,10 +6,10 @@ import { identityAt } from '../../../status/contextQueries';
 import { withPrecautions } from '../../../status/source/adviseRecreation';
 import { sharedDataVolume } from '../../../status/volumes/sharedVolumes';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
 import { planClaimSizes } from '../shared/claimSizes';
@@ -122,11 +122,11 @@ export function planScale(
 
 /** Adds the pages without which the new replicas of an nginx from an earlier release do not start. */
 function withPages(
-  { context }: OperationCase,
+  { context, facts }: OperationCase<'change'>,
   replicas: number,
   scale: OperationResult,
 ): OperationResult {
-  if ('guard' in scale || !context.inputs.change?.lacksPages) return scale;
+  if ('guard' in scale || !facts.change?.lacksPages) return scale;
   const step: RepairStep = {
     sentence: `Add a generated page for each new replica to ConfigMap ${context.set.name}-html.`,
     commands: [
@@ -138,10 +138,11 @@ function withPages(
   return { ...scale, steps: () => [step, ...scale.steps()] };
 }
 
-export const scalePlanner: Planner<'scale'> = {
+export const scalePlanner = definePlanner('scale', {
+  needs: ['autoscalers', 'change'],
   activity: 'Scaling',
   plan: (subject, { replicas }) =>
     withPages(subject, replicas, planScale(subject, replicas)),
   result: ({ ref }, { replicas }) =>
     `${ref.name} has ${replicas} ${replicas === 1 ? 'replica' : 'replicas'}.`,
-};
+});

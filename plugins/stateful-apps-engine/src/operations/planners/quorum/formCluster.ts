@@ -2,10 +2,10 @@ import { unreachableServers } from '../../../status/checks/consul/quorumConfirma
 import { outsideJoins } from '../../../status/consul/joinTargets';
 import { gatherRepairFacts } from '../../facts/gatherRepairFacts';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
 import { awaitLeaderStep } from '../shared/consulSteps';
@@ -73,8 +73,9 @@ function planFormCluster(subject: OperationCase): OperationResult {
   };
 }
 
-export const formClusterPlanner: Planner<'form-cluster'> = {
+export const formClusterPlanner = definePlanner('form-cluster', {
+  needs: [],
   activity: 'Forming a new cluster',
   plan: planFormCluster,
   result: () => 'A new, empty cluster has formed. Restore a backup next.',
-};
+});

@@ -12,10 +12,10 @@ import {
 } from '../../../common';
 import { isReady } from '../../../status/identityState';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import {
   hasLeaderGuard,
@@ -31,9 +31,10 @@ import { checkPodOf, prepareImage } from './upgrade';
 
 /** The facts about an app that this plugin created, or the precheck that fails without them. */
 function factsOf({
-  context: { set, inputs },
-}: OperationCase): (ChangeFacts & { current: AppOptions }) | GuardResult {
-  const { change } = inputs;
+  context: { set },
+  facts: { change },
+}: OperationCase<'change'>):
+  (ChangeFacts & { current: AppOptions }) | GuardResult {
   if (change?.current && !change.refusal)
     return { ...change, current: change.current };
   return failedGuard(
@@ -134,7 +135,7 @@ function applyStep(
  * the new template. Planned again, it continues with the outdated pods.
  */
 function planUpdate(
-  subject: OperationCase,
+  subject: OperationCase<'change'>,
   settings: Record<string, unknown>,
 ): OperationResult {
   const { set } = subject.context;
@@ -209,7 +210,9 @@ function planUpdate(
 }
 
 /** Reissues the server certificate. It needs no leader, because an expired certificate may have cost it. */
-function planRenewCertificate(subject: OperationCase): OperationResult {
+function planRenewCertificate(
+  subject: OperationCase<'change'>,
+): OperationResult {
   const facts = factsOf(subject);
   if ('guard' in facts) return facts;
   const { ref } = subject.view;
@@ -248,14 +251,16 @@ function planRenewCertificate(subject: OperationCase): OperationResult {
   };
 }
 
-export const updatePlanner: Planner<'update'> = {
+export const updatePlanner = definePlanner('update', {
+  needs: ['autoscalers', 'change'],
   activity: 'Changing the settings',
   plan: (subject, { settings }) => planUpdate(subject, settings),
   result: () => 'The settings are applied.',
-};
+});
 
-export const renewCertificatePlanner: Planner<'renew-certificate'> = {
+export const renewCertificatePlanner = definePlanner('renew-certificate', {
+  needs: ['change'],
   activity: 'Renewing the certificate',
   plan: planRenewCertificate,
   result: () => 'The servers have a new certificate.',
-};
+});

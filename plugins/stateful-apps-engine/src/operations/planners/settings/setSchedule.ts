@@ -21,10 +21,10 @@ import {
 } from '../../../status/volumes/snapshots';
 import { snapshotStorage } from '../../../status/volumes/snapshotStorage';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { replicaClaims, replicasOf } from '../snapshots/replicaClaims';
 
@@ -138,8 +138,9 @@ function planSetSchedule(
   };
 }
 
-export const setSchedulePlanner: Planner<'set-schedule'> = {
+export const setSchedulePlanner = definePlanner('set-schedule', {
+  needs: [],
   activity: 'Setting the schedule',
   plan: planSetSchedule,
   result: (_run, { schedule }) => `The schedule is "${schedule}".`,
-};
+});

@@ -15,10 +15,10 @@ import {
 import { evidence } from '../../../status/evidence';
 import { describeSource } from '../../../status/source/describeSource';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
   versionOf,
 } from '../../facts/OperationCase';
 import {
@@ -204,15 +204,15 @@ function setInSource(
 
 /** Moves Consul to another image. Planned again, it continues with the outdated servers. */
 function planUpgrade(
-  subject: OperationCase,
+  subject: OperationCase<'change'>,
   versionOrImage: string,
 ): OperationResult {
   const {
     source,
     context: { set, inputs },
   } = subject;
-  if (inputs.change?.refusal)
-    return failedGuard('Applies', inputs.change.refusal);
+  if (subject.facts.change?.refusal)
+    return failedGuard('Applies', subject.facts.change.refusal);
   const before = consulImage(inputs);
   const { container } = set.app.endpoint ?? {};
   if (!before || !container)
@@ -268,7 +268,8 @@ function planUpgrade(
   };
 }
 
-export const upgradePlanner: Planner<'upgrade'> = {
+export const upgradePlanner = definePlanner('upgrade', {
+  needs: ['change'],
   activity: 'Upgrading Consul',
   plan: (subject, { image }) => planUpgrade(subject, image),
   result: ({ steps }, { image }) => {
@@ -276,4 +277,4 @@ export const upgradePlanner: Planner<'upgrade'> = {
       steps.flatMap(it => it.notes).find(it => it.version) ?? {};
     return `All servers run ${version ? `Consul ${version}` : image}.`;
   },
-};
+});

@@ -63,11 +63,12 @@ export function claimOf(
  * @param except - The pods that are expected to.
  */
 export function mountedGuard(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   claims: readonly string[],
   except: string | readonly string[] = [],
 ): GuardResult | undefined {
-  const { pods, claimUsers = [], ref } = subject.context.inputs;
+  const { pods, ref } = subject.context.inputs;
+  const { claimUsers = [] } = subject.facts;
   const describe = shellCommand`kubectl -n ${ref.namespace} describe pvc ${claims}`;
   const names = listNames(claims);
   if ('unknown' in claimUsers) {

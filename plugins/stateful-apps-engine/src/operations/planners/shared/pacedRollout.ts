@@ -1,5 +1,5 @@
 import {
-  findOperation,
+  operationOf,
   RepairRun,
   RepairStep,
   shellCommand,
@@ -19,7 +19,7 @@ import { setStrategySteps, usualStrategy } from './storageSteps';
 /** Whether a run changes the pod template and then replaces the pods itself. @internal */
 export function isPaced({ request, plan }: RepairRun): boolean {
   return (
-    findOperation(request.repair)?.transitions === 'paced' ||
+    operationOf(request).transitions === 'paced' ||
     plan.steps.some(
       ({ action }) =>
         (action?.type === 'change-set' && action.isPaced) ||

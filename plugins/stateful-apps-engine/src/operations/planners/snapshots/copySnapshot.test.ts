@@ -97,7 +97,7 @@ describe('copy-snapshot', () => {
   ])('for the image %s, uses copyImage: %s', (name, isUsed) => {
     const app = runningImage(name);
     expect(plan(app).notes.join().includes('copyImage')).toBe(isUsed);
-    app.snapshots.copyImage = 'tools:1';
+    app.copyImage = 'tools:1';
     expect(podOf(app).containers[0].image === 'tools:1').toBe(isUsed);
   });
 

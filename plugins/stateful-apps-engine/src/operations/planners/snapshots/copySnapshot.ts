@@ -8,7 +8,6 @@ import {
   shellCommand,
   StatefulSetFacts,
 } from '../../../common';
-import { AssessContext } from '../../../status/context';
 import { identityAt } from '../../../status/contextQueries';
 import {
   enterCopyCommand,
@@ -19,9 +18,9 @@ import {
   replicaOfClaim,
 } from '../../../status/volumes/snapshots';
 import {
+  definePlanner,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { ephemeralClaims } from '../../steps/objects/ephemeralClaims';
 import { storageGuard, unreadGuard } from '../shared/claimGuards';
@@ -45,7 +44,7 @@ function mayLackSleep({ app, workload }: StatefulSetFacts): boolean {
 
 /** The first container that mounts the data, with the image that its copy runs. */
 function containerOf(
-  { set, inputs }: AssessContext,
+  { context: { set, inputs }, facts }: OperationCase<'copyImage'>,
   targets: readonly RestoreTarget[],
 ): CopyParts['container'] | undefined {
   const running = targets[0].slot.pod?.containers.filter(it => !it.init);
@@ -73,14 +72,14 @@ function containerOf(
   const isAllowed =
     wrote && found && repositoryOf(wrote) === repositoryOf(found.image);
   const image =
-    (mayLackSleep(set) && inputs.snapshots?.copyImage) ||
+    (mayLackSleep(set) && facts.copyImage) ||
     (isAllowed ? wrote : found?.image);
   return found && image ? { name: found.name, image } : undefined;
 }
 
 /** Pairs the PVCs of one replica, by default the first in the set, with their snapshots. */
 function chooseParts(
-  subject: OperationCase,
+  subject: OperationCase<'copyImage'>,
   request: { snapshot: string; ordinal?: number },
 ): (CopyParts & { lacking: string[] }) | GuardResult {
   const { context } = subject;
@@ -106,7 +105,7 @@ function chooseParts(
     );
   const unusable = targets.map(it => whyUnusable(context, it)).find(Boolean);
   if (unusable) return refuse(unusable);
-  const container = containerOf(context, targets);
+  const container = containerOf(subject, targets);
   if (!container)
     return storageGuard(
       subject,
@@ -120,11 +119,11 @@ function chooseParts(
 }
 
 function planCopySnapshot(
-  subject: OperationCase,
+  subject: OperationCase<'copyImage'>,
   request: { snapshot: string; ordinal?: number },
 ): OperationResult {
   const { context } = subject;
-  const { set, inputs } = context;
+  const { set } = context;
   const refuse = (why: string) => storageGuard(subject, 'fail', why);
   if (set.app.kind === 'consul')
     return refuse(
@@ -170,7 +169,7 @@ function planCopySnapshot(
       ) &&
         "The reclaim policy is Retain, so the copy's PersistentVolumes remain until an administrator deletes them.",
       mayLackSleep(set) &&
-        !inputs.snapshots?.copyImage &&
+        !subject.facts.copyImage &&
         `The pod starts only if ${container.image} has sleep. Otherwise an administrator must set statefulApps.snapshots.copyImage.`,
     ].flatMap(note => note || []),
     ...(targets.some(it => it.source.isForeign) && {
@@ -229,16 +228,18 @@ function planDeleteCopy(subject: OperationCase): OperationResult {
   };
 }
 
-export const copySnapshotPlanner: Planner<'copy-snapshot'> = {
+export const copySnapshotPlanner = definePlanner('copy-snapshot', {
+  needs: ['requestedSnapshot', 'copyImage'],
   activity: 'Copying a snapshot',
   plan: planCopySnapshot,
   result: ({ ref }, { snapshot }) =>
     `Pod ${copyPodName(ref.name)} starts once the storage has restored ${snapshot}, and is deleted after 24 hours. Enter it with: ${enterCopyCommand(ref)}`,
-};
+});
 
-export const deleteCopyPlanner: Planner<'delete-copy'> = {
+export const deleteCopyPlanner = definePlanner('delete-copy', {
+  needs: [],
   activity: 'Deleting a copy',
   plan: planDeleteCopy,
   result: ({ ref }) =>
     `Deleted pod ${copyPodName(ref.name)}. Kubernetes deletes its PVCs.`,
-};
+});

@@ -213,7 +213,7 @@ describe('a set that does not match the replicas', () => {
     [undefined, 'pre-provisioned'],
     ['data-vault-0', 'a PVC that the app does not have'],
   ])('says why a snapshot of PVC %s is refused', (claim, sentence) => {
-    app.snapshots.requested = { name: 'other', claim };
+    app.requestedSnapshot = { name: 'other', claim };
     expect(refusal({ snapshot: 'other' }).sentence).toContain(sentence);
   });
 });
@@ -400,7 +400,7 @@ describe('cloud drivers', () => {
     expect(refusal({ snapshot: 'replaced-v1' }).sentence).toContain(
       `Create a VolumeSnapshot of PVC ${claim}`,
     );
-    app.snapshots.requested = {
+    app.requestedSnapshot = {
       ...app.snapshots.items[0],
       name: 'back',
       claim,

@@ -14,10 +14,13 @@ import { ScheduledSet, scheduledSets } from './scheduledSets';
 
 /** A Pending PVC whose source is one of these VolumeSnapshots. Without its source, it is never bound. */
 export function claimFilledFrom(
-  { claims, snapshots }: AppInputs,
+  {
+    claims,
+    pendingClaims = [],
+  }: Pick<AppInputs, 'claims'> & { pendingClaims?: ClaimFacts[] },
   names: readonly string[],
 ): ClaimFacts | undefined {
-  return [...claims, ...(snapshots?.pendingClaims ?? [])].find(
+  return [...claims, ...pendingClaims].find(
     it => it.sourceSnapshot && names.includes(it.sourceSnapshot),
   );
 }

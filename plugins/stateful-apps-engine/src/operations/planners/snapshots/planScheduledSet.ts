@@ -43,12 +43,12 @@ interface Obstacle {
 }
 
 function obstacleOf(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   each: ReplicaClaim,
   saved: ReadonlySet<string>,
 ): Obstacle | undefined {
   const { name, claim } = each;
-  const { claimUsers = [] } = subject.context.inputs;
+  const { claimUsers = [] } = subject.facts;
   if (claim?.phase !== 'Bound')
     return { sentence: `PVC ${name} has no volume.` };
   const missing = snapshotClassFor(subject.context, claim).missing;

@@ -80,7 +80,7 @@ export function replicaClaims(
 
 /** Why a PVC that the pod template names is not this app's alone. */
 export function whyShared(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   { name, template }: ReplicaClaim,
 ): string | undefined {
   const own = subject.context.slots.map(it => it.name);

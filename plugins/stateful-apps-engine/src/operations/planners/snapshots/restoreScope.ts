@@ -86,7 +86,7 @@ function knownReplicas(
 
 /** The sources that can be restored on the chosen PVCs, and why the others cannot. */
 function matchSources(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   sources: readonly RestoreSource[],
   chosen: readonly ReplicaClaim[],
   { ordinal, isOneOfMany }: { ordinal?: number; isOneOfMany: boolean },
@@ -137,7 +137,7 @@ function otherReplicas(
 
 /** Pairs each snapshot of the request with its PVC, whether or not that PVC exists. */
 export function restoreScope(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   request: { snapshot: string; ordinal?: number },
 ): RestoreScope | GuardResult {
   const { context } = subject;

@@ -36,8 +36,8 @@ export type RestoreTarget = ReplicaClaim & { source: RestoreSource };
 
 /** Everything that the app's volumes can be restored from. */
 export function restoreSources(context: AssessContext): RestoreSource[] {
-  const { claims, snapshots: { items = [], requested = undefined } = {} } =
-    context.inputs;
+  const { claims, snapshots: { items = [] } = {} } = context.inputs;
+  const requested = context.inputs.requestedSnapshot;
   const sources: RestoreSource[] = items.map(snapshot => ({
     name: snapshot.name,
     claim: snapshot.claim ?? '',
@@ -75,7 +75,7 @@ export function noSuchSnapshot(
   name: string,
 ): GuardResult {
   const { context } = subject;
-  const { requested } = context.inputs.snapshots ?? {};
+  const requested = context.inputs.requestedSnapshot;
   if (requested) {
     return storageGuard(
       subject,

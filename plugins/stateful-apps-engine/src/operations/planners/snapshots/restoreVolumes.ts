@@ -16,9 +16,9 @@ import {
 } from '../../../status/volumes/snapshots';
 import { mayBeMisbound } from '../../../status/volumes/survival';
 import {
+  definePlanner,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
 import { createRisk } from '../../judge/riskRules';
@@ -234,7 +234,7 @@ function describeChange(
 
 /** Replaces volumes in place with those of a snapshot, or with those that an earlier restore replaced. */
 export function planRestoreVolumes(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   request: { snapshot: string; ordinal?: number },
 ): OperationResult {
   const { context } = subject;
@@ -316,7 +316,8 @@ export function planRestoreVolumes(
   };
 }
 
-export const restoreVolumesPlanner: Planner<'restore-volumes'> = {
+export const restoreVolumesPlanner = definePlanner('restore-volumes', {
+  needs: ['claimUsers', 'autoscalers', 'requestedSnapshot'],
   activity: 'Restoring volumes',
   plan: planRestoreVolumes,
   result: ({ plan }, { snapshot }) => {
@@ -329,4 +330,4 @@ export const restoreVolumesPlanner: Planner<'restore-volumes'> = {
       ? `Restored PVC ${listFirst(claims)} from ${snapshot}.`
       : 'All steps are done.';
   },
-};
+});

@@ -17,9 +17,9 @@ import {
   whyNeverRestored,
 } from '../../../status/volumes/snapshots';
 import {
+  definePlanner,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { mountedGuard, storageGuard, unreadGuard } from '../shared/claimGuards';
 import { claimFilledFrom } from './expiredSnapshots';
@@ -48,7 +48,7 @@ function freeSetName(
 
 /** The bound PVCs of all replicas or of one, and why any that the pod template names is left out. */
 function claimsToSave(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   ordinal: number | undefined,
 ):
   | { claims: Array<ReplicaClaim & { claim: ClaimFacts }>; skipped: string[] }
@@ -98,7 +98,7 @@ function claimsToSave(
 
 /** Takes a VolumeSnapshot of each PVC, as one set. It changes no pod, so it also runs on a broken app. */
 function planSnapshotVolumes(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   request: { ordinal?: number; name?: string },
 ): OperationResult {
   const { context } = subject;
@@ -194,7 +194,7 @@ function onlySetNotes(
 
 /** Deletes a set, or one VolumeSnapshot, that this plugin took. */
 function planDeleteSnapshot(
-  subject: OperationCase,
+  subject: OperationCase<'pendingClaims'>,
   name: string,
 ): OperationResult {
   const { context } = subject;
@@ -215,7 +215,13 @@ function planDeleteSnapshot(
   const names = found.map(it => it.name);
   const unread = unreadGuard(subject, 'persistentvolumeclaims');
   if (unread) return unread;
-  const waiting = claimFilledFrom(context.inputs, names);
+  const waiting = claimFilledFrom(
+    {
+      claims: context.inputs.claims,
+      pendingClaims: subject.facts.pendingClaims,
+    },
+    names,
+  );
   if (waiting) {
     return storageGuard(
       subject,
@@ -269,7 +275,8 @@ function planDeleteSnapshot(
   };
 }
 
-export const snapshotVolumesPlanner: Planner<'snapshot-volumes'> = {
+export const snapshotVolumesPlanner = definePlanner('snapshot-volumes', {
+  needs: ['claimUsers'],
   activity: 'Taking snapshots',
   plan: planSnapshotVolumes,
   result: ({ plan }) => {
@@ -283,10 +290,11 @@ export const snapshotVolumesPlanner: Planner<'snapshot-volumes'> = {
       ...(plan.notes ?? []),
     ].join(' ');
   },
-};
+});
 
-export const deleteSnapshotPlanner: Planner<'delete-snapshot'> = {
+export const deleteSnapshotPlanner = definePlanner('delete-snapshot', {
+  needs: ['requestedSnapshot', 'pendingClaims'],
   activity: 'Deleting a snapshot',
   plan: (subject, { snapshot }) => planDeleteSnapshot(subject, snapshot),
   result: (_run, { snapshot }) => `Deleted the snapshots of ${snapshot}.`,
-};
+});

@@ -112,7 +112,7 @@ function orderBlocker(
  * @param snapshot - The set to suggest for all replicas.
  */
 export function findSwapBlocker(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   swaps: readonly VolumeSwap[],
   snapshot?: string,
 ): GuardResult | undefined {

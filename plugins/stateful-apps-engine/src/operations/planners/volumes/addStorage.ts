@@ -17,10 +17,10 @@ import { adviseRecreation } from '../../../status/source/adviseRecreation';
 import { findSource } from '../../../status/source/findSource';
 import { coveringMount } from '../../../status/volumes/dataLocation';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import {
   hasLeaderGuard,
@@ -115,13 +115,13 @@ function findClass(
 
 /** Checks that each pod can get a PVC, and that it will be empty. */
 function newClaimsGuard(
-  subject: OperationCase,
+  subject: OperationCase<'storage'>,
   pods: PodFacts[],
   storage: AddedStorage,
   { name: className, provisioner }: StorageClassFacts,
 ): GuardResult {
-  const { set, inputs, nodes } = subject.context;
-  const { claims = [], available } = inputs.storage ?? {};
+  const { set, nodes } = subject.context;
+  const { claims = [], available } = subject.facts.storage ?? {};
   const bytes = parseQuantity(storage.size)!;
   const refuse = (why: string) => storageGuard(subject, 'fail', why);
   const existing = claims.filter(claim =>
@@ -241,7 +241,7 @@ function planRemainingPods(
 
 /** Moves a running Consul onto PVCs. `volumeClaimTemplates` is immutable, so the StatefulSet is recreated around its pods. */
 function planAddStorage(
-  subject: OperationCase,
+  subject: OperationCase<'storage'>,
   request: { size: string; storageClass?: string },
 ): OperationResult {
   const { set, slots } = subject.context;
@@ -302,7 +302,8 @@ function planAddStorage(
   };
 }
 
-export const addStoragePlanner: Planner<'add-storage'> = {
+export const addStoragePlanner = definePlanner('add-storage', {
+  needs: ['storage'],
   activity: 'Moving onto PVCs',
   plan: planAddStorage,
   // With a known source, `followUp` has the task and quotes the template.
@@ -310,4 +311,4 @@ export const addStoragePlanner: Planner<'add-storage'> = {
     plan.followUp
       ? 'All servers keep their data on PVCs.'
       : `All servers keep their data on PVCs. Add the PVC template to the manifest that you deploy ${ref.name} from.`,
-};
+});

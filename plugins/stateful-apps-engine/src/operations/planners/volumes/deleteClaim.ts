@@ -8,9 +8,9 @@ import { AssessContext } from '../../../status/context';
 import { replicaOfClaim } from '../../../status/volumes/snapshots';
 import { outlivesClaim } from '../../../status/volumes/survival';
 import {
+  definePlanner,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import {
   blockingSnapshotNotes,
@@ -39,7 +39,7 @@ function snapshotWarning(
 
 /** Deletes one PVC that a scale-down or a restore left. */
 function planDeleteClaim(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   name: string,
 ): OperationResult {
   const claim = claimOf(subject, name);
@@ -111,8 +111,9 @@ function planDeleteClaim(
   };
 }
 
-export const deleteClaimPlanner: Planner<'delete-claim'> = {
+export const deleteClaimPlanner = definePlanner('delete-claim', {
+  needs: ['claimUsers'],
   activity: 'Deleting a PVC',
   plan: (subject, { claim }) => planDeleteClaim(subject, claim),
   result: (_run, { claim }) => `Deleted PVC ${claim}.`,
-};
+});

@@ -21,9 +21,9 @@ import {
   isResizeDeferred,
 } from '../../../status/volumes/explainResize';
 import {
+  definePlanner,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { createRisk } from '../../judge/riskRules';
 import { expansionPatch, patchCommand } from '../../steps/writes/requests';
@@ -309,7 +309,8 @@ function planExpandVolumes(
   };
 }
 
-export const expandVolumesPlanner: Planner<'expand-volumes'> = {
+export const expandVolumesPlanner = definePlanner('expand-volumes', {
+  needs: [],
   activity: 'Expanding the volumes',
   plan: planExpandVolumes,
   result: ({ plan }, { size }) => {
@@ -320,7 +321,7 @@ export const expandVolumesPlanner: Planner<'expand-volumes'> = {
     const claims = listFirst(expansion.claims.map(it => it.claim));
     return `Expanded PVC ${claims} to ${size}.`;
   },
-};
+});
 
 /** The driver's message, as a sentence, if it has given up on a resize. */
 export function resizeFailure(claim: ClaimFacts): string | undefined {

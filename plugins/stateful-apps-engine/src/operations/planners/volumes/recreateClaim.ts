@@ -5,10 +5,10 @@ import {
 } from '../../../status/contextQueries';
 import { mayBeMisbound } from '../../../status/volumes/survival';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { isClaimRecreated } from '../../facts/serverState';
 import {
@@ -121,9 +121,10 @@ function planRecreateClaim(
   };
 }
 
-export const recreateClaimPlanner: Planner<'recreate-claim'> = {
+export const recreateClaimPlanner = definePlanner('recreate-claim', {
+  needs: [],
   activity: 'Recreating a PVC',
   plan: (subject, { ordinal }) => planRecreateClaim(subject, ordinal),
   result: ({ ref }, { ordinal }) =>
     `Recreated the lost PVC of ${ref.name}-${ordinal}, empty.`,
-};
+});

@@ -1,9 +1,9 @@
 import { identityAt } from '../../../status/contextQueries';
 import {
+  definePlanner,
   failedGuard,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { isClaimRecreated } from '../../facts/serverState';
 import {
@@ -85,9 +85,10 @@ function planRefreshVolume(
   };
 }
 
-export const refreshVolumePlanner: Planner<'refresh-volume'> = {
+export const refreshVolumePlanner = definePlanner('refresh-volume', {
+  needs: [],
   activity: 'Resyncing a server',
   plan: (subject, { ordinal }) => planRefreshVolume(subject, ordinal),
   result: ({ ref }, { ordinal }) =>
     `Deleted the data of ${ref.name}-${ordinal}, and resynced it from the other servers.`,
-};
+});

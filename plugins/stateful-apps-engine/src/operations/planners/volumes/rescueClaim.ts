@@ -9,9 +9,9 @@ import {
   shellCommand,
 } from '../../../common';
 import {
+  definePlanner,
   OperationCase,
   OperationResult,
-  Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/prechecks/commonGuards';
 import { patchCommand, volumePatch } from '../../steps/writes/requests';
@@ -164,7 +164,7 @@ function rescheduleStep(
  * a new pod, so the pod's other terminating PVCs are rescued with it.
  */
 function planRescueClaim(
-  subject: OperationCase,
+  subject: OperationCase<'claimUsers'>,
   name: string,
 ): OperationResult {
   const named = claimOf(subject, name);
@@ -233,11 +233,12 @@ function planRescueClaim(
   };
 }
 
-export const rescueClaimPlanner: Planner<'rescue-claim'> = {
+export const rescueClaimPlanner = definePlanner('rescue-claim', {
+  needs: ['claimUsers'],
   activity: 'Rescuing a PVC',
   plan: (subject, { claim }) => planRescueClaim(subject, claim),
   result: ({ plan }, { claim }) =>
     plan.steps.every(it => it.action?.type === 'reserve-volume')
       ? `The volume of PVC ${claim} is retained, but the PVC stays Terminating. Run the rescue again once a new PVC and pod are admitted.`
       : `PVC ${claim} is bound to its volume again, with its data.`,
-};
+});

@@ -13,6 +13,7 @@ import {
   appLink,
   awaitedForService,
   FormConsent,
+  isRestore,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useEffect, useState } from 'react';
 import { repairQuery } from '../../../api/repairQuery';
@@ -86,7 +87,7 @@ export function PlanConsent(props: {
   return (
     <>
       {plan?.refusedBy && !plan.wait && props.status}
-      {request.repair === 'restore' && (
+      {isRestore(request) && (
         <RestorePreview view={view} request={request} backup={plan?.backup} />
       )}
       <AsyncContent answer={{ ...query, value: plan }} of="repair">

@@ -1,12 +1,27 @@
-import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  RepairRequest,
+  RestoreRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  isRestore,
+  takes,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
 /** Enough of a Consul node ID to tell servers apart. */
 const SHORT_ID = 8;
 
-function targetOf({ ordinal }: { ordinal?: number }, app: string): string {
-  return ordinal === undefined ? app : `${app}-${ordinal}`;
+function restoreName({ keys, prefix }: RestoreRequest, t: Translate): string {
+  if (keys) return t('backups.restore.keys', { count: keys.length });
+  if (!prefix) return t('backups.restore.all');
+  return t(
+    prefix.endsWith('/')
+      ? 'backups.restore.prefix'
+      : 'backups.restore.startingWith',
+    { prefix: visibleText(prefix) },
+  );
 }
 
 /** The name of an operation, as a button label. */
@@ -15,62 +30,25 @@ export function repairName(
   { name }: AppRef,
   t: Translate,
 ): string {
-  switch (request.repair) {
-    case 'force-leave':
-      return t('repair.name.force-leave', {
-        member: visibleText(request.member),
-      });
-    case 'remove-peer':
-      return t('repair.name.remove-peer', {
-        voter: visibleText(request.nodeId.slice(0, SHORT_ID)),
-      });
-    case 'restart-pod':
-    case 'refresh-volume':
-    case 'release-pod':
-    case 'recreate-claim':
-      return t(`repair.name.${request.repair}`, {
-        pod: `${name}-${request.ordinal}`,
-      });
-    case 'expand-volumes':
-      return request.template
-        ? t('repair.name.expandTemplate', {
-            template: visibleText(request.template),
-          })
-        : t('repair.name.expand-volumes');
-    case 'rescue-claim':
-    case 'delete-claim':
-      return t(`repair.name.${request.repair}`, {
-        claim: visibleText(request.claim),
-      });
-    case 'snapshot-volumes':
-      return t('repair.name.snapshot-volumes', {
-        target: targetOf(request, name),
-      });
-    case 'restore-volumes':
-    case 'copy-snapshot':
-      return t(
-        `repair.name.${/^replaced-v\w+$/.test(request.snapshot) ? 'undoVolumes' : request.repair}`,
-        {
-          target: targetOf(request, name),
-          snapshot: visibleText(request.snapshot),
-        },
-      );
-    case 'delete-snapshot':
-      return t('repair.name.delete-snapshot', {
-        snapshot: visibleText(request.snapshot),
-      });
-    case 'restore':
-      if (request.keys) {
-        return t('backups.restore.keys', { count: request.keys.length });
-      }
-      if (!request.prefix) return t('backups.restore.all');
-      return t(
-        request.prefix.endsWith('/')
-          ? 'backups.restore.prefix'
-          : 'backups.restore.startingWith',
-        { prefix: visibleText(request.prefix) },
-      );
-    default:
-      return t(`repair.name.${request.repair}`);
-  }
+  if (isRestore(request)) return restoreName(request, t);
+  const given: Record<string, unknown> = request;
+  const text = (parameter: string) =>
+    visibleText(String(given[parameter] ?? ''));
+  const target =
+    given.ordinal === undefined ? name : `${name}-${given.ordinal}`;
+  // The type checker requires each value that any label has.
+  const values = {
+    target,
+    pod: target,
+    voter: visibleText(String(given.nodeId).slice(0, SHORT_ID)),
+    member: text('member'),
+    claim: text('claim'),
+    snapshot: text('snapshot'),
+    template: text('template'),
+  };
+  if (takes(request, 'template') && request.template)
+    return t('repair.name.expandTemplate', values);
+  return takes(request, 'ordinal') && /^replaced-v\w+$/.test(values.snapshot)
+    ? t('repair.name.undoVolumes', values)
+    : t(`repair.name.${request.repair}`, values);
 }

@@ -1,6 +1,9 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { AppView, BackupsView } from '@stateful-apps/backstage-plugin-common';
-import { stepOf } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  isQuorumRepair,
+  stepOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../../api';
 import { useAppQuery } from '../../../hooks/useAppQuery';
@@ -9,7 +12,7 @@ import { useOpenRepair } from '../useOpenRepair';
 /** The survivor's snapshot, if the last operation is a quorum repair that ended early, and the user may download it. */
 async function findCopy(api: StatefulAppsApi, app: AppView['ref']) {
   const [run] = (await api.getRepairs(app)).repairs;
-  if (run?.request.repair !== 'quorum') return undefined;
+  if (!isQuorumRepair(run?.request)) return undefined;
   const savedAt = stepOf(run, 'save-data')?.startedAt;
   if (!savedAt || run.state === 'running' || run.state === 'done')
     return undefined;

@@ -1,4 +1,4 @@
-import { withSnapshotToken } from './withSnapshotToken';
+import { hasSnapshotToken } from './snapshotToken';
 
 const running = { name: 'consul', state: 'running' };
 
@@ -30,11 +30,10 @@ it.each<[object, any, boolean | undefined]>([
     const listClusters = async (): Promise<any> => [
       { name: 'prod', ...cluster },
     ];
-    const source = withSnapshotToken(
-      { addTo: async known => known },
-      { gateway: { listClusters }, setupGateway: { consulTokens } },
-    );
-    const result = await source.addTo(inputs, { repair: 'quorum' });
-    expect(result.hasSnapshotToken).toBe(expected);
+    const gateways = {
+      gateway: { listClusters },
+      setupGateway: { consulTokens },
+    };
+    expect(await hasSnapshotToken(gateways, inputs)).toBe(expected);
   },
 );

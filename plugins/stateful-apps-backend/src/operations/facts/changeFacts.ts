@@ -1,9 +1,12 @@
-import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   ChangeFacts,
-  findOperation,
   isOurs,
+  operationOf,
   resolveImage,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
@@ -11,25 +14,22 @@ import { missingPages } from '@stateful-apps/engine/create';
 import { consulImage } from '@stateful-apps/engine/operations';
 import { CreatedApps } from '../../create/CreatedApps';
 import { WriteProblem } from '../../create/write/errors';
-import { PlanInputs } from '../../status/PlanInputs';
 
 async function gather(
   apps: CreatedApps,
   inputs: AppInputs,
   request: RepairRequest,
 ): Promise<ChangeFacts | undefined> {
-  if (!findOperation(request.repair)?.facts.includes('change'))
-    return undefined;
   const { ref, statefulSet: set } = inputs;
-  if (request.repair === 'upgrade') {
+  if ('image' in request) {
     const image = resolveImage(request.image, consulImage(inputs));
     return image === consulImage(inputs)
       ? undefined
       : { refusal: apps.whyNotAllowed(image) };
   }
   if (!isOurs({ metadata: set }, ref.name)) return undefined;
-  if (request.repair === 'update') return apps.preview(ref, request.settings);
-  if (request.repair === 'renew-certificate') {
+  if ('settings' in request) return apps.preview(ref, request.settings);
+  if (operationOf(request).readsAppObjects) {
     const app = await apps.read(ref);
     return {
       current: app.current,
@@ -37,7 +37,7 @@ async function gather(
     };
   }
   if (
-    request.repair !== 'scale' ||
+    !('replicas' in request) ||
     request.replicas <= set.replicas ||
     set.app.kind === 'consul'
   )
@@ -49,24 +49,20 @@ async function gather(
   };
 }
 
-/** Adds `change` to the inputs of plans that change settings, an image or a certificate. */
-export function withChangeFacts(
-  source: PlanInputs,
+/** What a change of the settings, the image or the certificate would do. */
+export async function readChange(
   apps: CreatedApps,
-): PlanInputs {
-  return {
-    async addTo(known, request, run) {
-      // A run that has started checks only its remaining steps.
-      if (run?.steps.some(it => it.startedAt))
-        return source.addTo(known, request, run);
-      const change = await gather(apps, known, request).catch(error => {
-        if (error instanceof WriteProblem)
-          return { refusal: `${error.message} ${error.next}` };
-        if (error instanceof GatewayError || error.name === 'InputError')
-          return { refusal: error.message };
-        throw error;
-      });
-      return source.addTo(change ? { ...known, change } : known, request, run);
-    },
-  };
+  inputs: AppInputs,
+  request: RepairRequest,
+  run?: RepairRun,
+): Promise<ChangeFacts | undefined> {
+  // A run that has started checks only its remaining steps.
+  if (run?.steps.some(it => it.startedAt)) return undefined;
+  return gather(apps, inputs, request).catch(error => {
+    if (error instanceof WriteProblem)
+      return { refusal: `${error.message} ${error.next}` };
+    if (error instanceof GatewayError || error.name === 'InputError')
+      return { refusal: error.message };
+    throw error;
+  });
 }

@@ -3,7 +3,7 @@ import {
   FixtureName,
   loadFixture,
 } from '@stateful-apps/engine/testUtils';
-import { offerRepairs } from './offerRepairs';
+import { offerRepairs } from './OPERATIONS';
 
 function offeredFor(name: FixtureName): string[] {
   return offerRepairs(assessApp(loadFixture(name), 1)).map(request => {

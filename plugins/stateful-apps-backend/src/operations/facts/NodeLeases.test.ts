@@ -2,7 +2,9 @@ import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { planRepair } from '@stateful-apps/engine/operations';
 import { onEmptyDir, quorumLostInputs } from '@stateful-apps/engine/testUtils';
-import { ManualClock } from '../__testUtils__/ManualClock';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { PlanInputs } from '../../status/PlanInputs';
+import { loadFacts } from './loadFacts';
 import { NodeLeases } from './NodeLeases';
 
 const { nodeLeases: _, ...inputs } = onEmptyDir(quorumLostInputs());
@@ -28,7 +30,7 @@ describe('NodeLeases', () => {
   const clock = new ManualClock();
   let answer: (node: string) => unknown;
   let asked: string[];
-  let leases: NodeLeases;
+  let leases: PlanInputs;
 
   beforeEach(() => {
     asked = [];
@@ -36,7 +38,8 @@ describe('NodeLeases', () => {
       asked.push(node);
       return answer(node);
     };
-    leases = new NodeLeases({ gateway: { nodeLease }, clock });
+    const reader = new NodeLeases({ gateway: { nodeLease }, clock });
+    leases = loadFacts({ nodeLeases: it => reader.read(it) });
   });
 
   const fence = async (seen: AppInputs = inputs) => {
@@ -49,7 +52,7 @@ describe('NodeLeases', () => {
     expect((await fence()).outcome).toBe('pass');
     expect(asked.sort()).toEqual(['node-1', 'node-2']);
     const request = { repair: 'restart' } as const;
-    expect(await leases.addTo(inputs, request)).toBe(inputs);
+    expect(await leases.addTo(inputs, request)).toEqual(inputs);
     expect(asked).toHaveLength(2);
   });
 

@@ -1,29 +1,18 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppInputs,
   appUidOf,
-  findOperation,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { selectRuns } from '@stateful-apps/engine/operations';
-import { PlanInputs } from '../status/PlanInputs';
-import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
-import { RepairJournal } from './journal/RepairJournal';
+import { DatabaseRepairJournal } from './DatabaseRepairJournal';
+import { RepairJournal } from './RepairJournal';
 
-/** Adds `stoppedRuns` to the inputs of `finish`. */
-export function withStoppedRuns(
-  source: PlanInputs,
+export async function readStoppedRuns(
   journal: Pick<DatabaseRepairJournal, 'listChanges'>,
-): PlanInputs {
-  return {
-    async addTo(known, request, run) {
-      if (!findOperation(request.repair)?.facts.includes('stoppedRuns'))
-        return source.addTo(known, request, run);
-      const { stopped = [] } = selectRuns(await journal.listChanges(known.ref));
-      const stoppedRuns = stopped.filter(
-        it => it.setUid === appUidOf(known.statefulSet),
-      );
-      return source.addTo({ ...known, stoppedRuns }, request, run);
-    },
-  };
+  { ref, statefulSet }: AppInputs,
+): Promise<RepairRun[]> {
+  const { stopped = [] } = selectRuns(await journal.listChanges(ref));
+  return stopped.filter(it => it.setUid === appUidOf(statefulSet));
 }
 
 /** A `finish` run as its actions see it: after the steps of the stopped run, whose notes and saved files they need. */

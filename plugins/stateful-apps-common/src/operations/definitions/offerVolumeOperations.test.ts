@@ -4,7 +4,7 @@ import {
   loadFixture,
   underSource,
 } from '@stateful-apps/engine/testUtils';
-import { offerVolumeOperations } from './offerVolumeOperations';
+import { offerVolumeOperations } from './OPERATIONS';
 
 it.each<[FixtureName, string[]]>([
   ['web-two-identities', ['expand-volumes']],

@@ -1,4 +1,3 @@
-import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   cleanText,
@@ -8,7 +7,7 @@ import {
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { nodesToHear } from '@stateful-apps/engine/operations';
 import { z } from 'zod';
-import { Clock } from '../lib/clock';
+import { Clock } from '../../lib/clock';
 
 /** The last renewal of a kubelet's Lease. */
 interface Renewal {
@@ -82,15 +81,10 @@ export class NodeLeases {
     this.#clock = options.clock;
   }
 
-  /** Adds the Leases that a plan for this request needs. */
-  async addTo(inputs: AppInputs, request: RepairRequest): Promise<AppInputs> {
-    if (request.repair !== 'quorum') return inputs;
-    const { cluster } = inputs.ref;
-    const nodes = nodesToHear(inputs);
-    const nodeLeases = await Promise.all(
-      nodes.map(node => this.#read(cluster, node)),
+  read(inputs: AppInputs): Promise<NodeLeaseFacts[]> {
+    return Promise.all(
+      nodesToHear(inputs).map(node => this.#read(inputs.ref.cluster, node)),
     );
-    return { ...inputs, nodeLeases };
   }
 
   /** Never rejects: a Lease that cannot be read proves nothing. */

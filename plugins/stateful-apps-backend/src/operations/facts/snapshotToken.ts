@@ -3,9 +3,8 @@ import {
   matchesNamespace,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { SetupGateway } from '../gateway/SetupGatewayClient';
-import { probeTargets } from '../probe/probeTargets';
-import { PlanInputs } from '../status/PlanInputs';
+import { SetupGateway } from '../../gateway/SetupGatewayClient';
+import { probeTargets } from '../../probe/probeTargets';
 
 const TIMEOUT_MS = 15_000;
 
@@ -14,24 +13,12 @@ interface Gateways {
   setupGateway: Pick<SetupGateway, 'consulTokens'>;
 }
 
-/** Adds `hasSnapshotToken` to the inputs of quorum repairs, which may rebuild the cluster. Only the gateway reads that token. */
-export function withSnapshotToken(
-  source: PlanInputs,
+/** Whether a quorum repair can rebuild the cluster. Only the gateway reads that token. If it does not answer, the plan waits. */
+export function hasSnapshotToken(
   gateways: Gateways,
-): PlanInputs {
-  return {
-    async addTo(known, request, run) {
-      const inputs = await source.addTo(known, request, run);
-      if (request.repair !== 'quorum') return inputs;
-      // If the gateway does not answer, the fact stays unknown and the plan waits.
-      const hasSnapshotToken = await findToken(gateways, inputs).catch(
-        () => undefined,
-      );
-      return hasSnapshotToken === undefined
-        ? inputs
-        : { ...inputs, hasSnapshotToken };
-    },
-  };
+  inputs: AppInputs,
+): Promise<boolean | undefined> {
+  return findToken(gateways, inputs).catch(() => undefined);
 }
 
 async function findToken(
