@@ -3,7 +3,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { appFolder } from './backups/repository/manifest';
 import { readBackupSettings, whyDisabled } from './backups/settings';
-import { namespacesInDecision } from './create/AuthorizedAppCreationService';
+import { namespacesInDecision } from './create/CreationAccess';
 import { listTargets } from './create/listTargets';
 import { readCreateSettings } from './create/settings';
 import { readRepairSettings, repairDisabledReason } from './lib/repairSettings';

@@ -2,24 +2,26 @@ import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { Handler } from 'express';
 import { registerActions } from './actions/registerActions';
 import { ActivityService } from './activity/ActivityService';
-import { createActivityRouter } from './activity/router';
+import { addActivityRoute } from './activity/routes';
 import { createAppsService } from './apps/createAppsService';
-import { createRouter } from './apps/router';
+import { addAppRoutes } from './apps/routes';
 import { AppType } from './auth/AppType';
-import { createAccessRouter } from './auth/router';
+import { addAccessRoute } from './auth/routes';
+import { RouteTable } from './auth/RouteTable';
 import { createBackups } from './backups/createBackups';
-import { createBackupRouter } from './backups/router';
+import { addBackupRoutes } from './backups/routes';
 import { BackupRuns } from './backups/runs/BackupRuns';
 import { RepairActivity } from './backups/runs/RepairActivity';
 import { createContext, Startup } from './context/createContext';
 import { Dependencies } from './context/dependencies';
-import { createCreationService } from './create/createCreationService';
+import { AppCreationService } from './create/AppCreationService';
 import { CreatedApps } from './create/CreatedApps';
-import { createCreationRouter } from './create/router';
+import { LastSettings } from './create/LastSettings';
+import { addCreationRoutes } from './create/routes';
 import { LeftoversService } from './deletedApps/LeftoversService';
-import { createLeftoversRouter } from './deletedApps/router';
+import { addLeftoversRoute } from './deletedApps/routes';
 import { startDeletedApps } from './deletedApps/startDeletedApps';
-import { createTrendsRouter } from './history/trends/router';
+import { addTrendsRoute } from './history/trends/routes';
 import { TrendsService } from './history/trends/TrendsService';
 import { explainOutage } from './lib/database/explainOutage';
 import {
@@ -34,7 +36,7 @@ import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { readSettings } from './readSettings';
 import { Prunable, scheduleRetention } from './records/retention';
 import { createSchemaRouter } from './schema/router';
-import { createSetupRouter } from './setup/router';
+import { addSetupRoute } from './setup/routes';
 import { safeConfig } from './setup/safeConfig';
 import { SetupChecker } from './setup/SetupChecker';
 import { startCore } from './startCore';
@@ -45,7 +47,7 @@ type Options = Startup & {
   memberHealth: MemberHealthProviders;
 };
 
-/** Starts the plugin's parts. It adds the routes last, so a failure leaves none. */
+/** Starts the plugin's parts. It serves the routes last, so a failure leaves none. */
 export async function start(
   given: Dependencies,
   options: Options,
@@ -85,7 +87,8 @@ export async function start(
   });
   teardown.add(backups.stop);
   createSettings.backupStoreError = backups.storage?.storeError;
-  const repairs = startRepairs({
+  const routes = new RouteTable(core);
+  const repairs = startRepairs(routes, {
     ...core,
     ...runStatus,
     settings: repairSettings,
@@ -112,7 +115,13 @@ export async function start(
   const leftovers = new LeftoversService({ ...core, deleted });
   const parts = { ...core, settings: createSettings, deleted, leftovers };
   const service = createAppsService(parts);
-  const creator = createCreationService({ ...parts, ...repairs, known });
+  const creator = new AppCreationService({
+    ...parts,
+    ...repairs,
+    gateway: core.createGateway,
+    crypto,
+    lastSettings: new LastSettings(core.knex, known),
+  });
   const backupRuns = new BackupRuns(core.knex);
   const trends = new TrendsService({ ...core, recorder, backupRuns });
   const activity = new ActivityService(core);
@@ -129,18 +138,19 @@ export async function start(
   repairs.startUnattended(shutdown.signal);
 
   // The API.
-  registerActions(core.actions, service);
+  const { authorizer } = core;
+  const reads = { ...parts, service, shutdown: shutdown.signal };
+  registerActions(core.actions, addAppRoutes(routes, reads));
+  addTrendsRoute(routes, authorizer, trends);
+  addLeftoversRoute(routes, authorizer, leftovers);
+  addActivityRoute(routes, authorizer, activity);
+  addAccessRoute(routes, authorizer);
+  addSetupRoute(routes, core, checker);
+  addCreationRoutes(routes, { ...parts, creator });
+  addBackupRoutes(routes, backups.permissions);
   const routers = [
-    createRouter({ ...core, service, shutdown: shutdown.signal }),
+    routes.router,
     createSchemaRouter(),
-    createTrendsRouter({ ...core, trends }),
-    createLeftoversRouter({ ...core, leftovers }),
-    createActivityRouter({ ...core, activity }),
-    createAccessRouter(core),
-    createSetupRouter({ ...core, checker }),
-    createCreationRouter({ ...core, creator }),
-    ...repairs.routers,
-    createBackupRouter({ ...core, service: backups.service }),
     // Express tells an error handler by its four parameters, whatever its type.
     explainOutage(core.knex, core.logger) as unknown as Handler,
   ];

@@ -1,7 +1,7 @@
 import { Startup } from './context/createContext';
 import { Dependencies } from './context/dependencies';
 import { faultGauge, observeGauge } from './metrics/gauges';
-import { createDisabledRouter } from './setup/router';
+import { createDisabledRouter } from './setup/routes';
 
 /**
  * Waits for the plugin to start, to fail, or to be overdue because of its

@@ -5,13 +5,14 @@ import express from 'express';
 import { Knex } from 'knex';
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
+import { RouteTable } from '../auth/RouteTable';
 import { Clock } from '../lib/clock';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseRepairBackups } from '../operations/backup/DatabaseRepairBackups';
 import { DefaultRepairService } from '../operations/DefaultRepairService';
 import { RepairExecutor } from '../operations/execute/RepairExecutor';
 import { DatabaseRepairJournal } from '../operations/journal/DatabaseRepairJournal';
-import { createRepairRouter } from '../operations/router';
+import { addRepairRoutes } from '../operations/routes';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { AppLookup } from '../status/AppLookup';
 import { AppStore } from '../status/AppStore';
@@ -66,11 +67,15 @@ export async function startRepairs(options: {
     auth: mockServices.auth(),
     clock,
   });
-  const httpAuth = mockServices.httpAuth();
+  const routes = new RouteTable({
+    httpAuth: mockServices.httpAuth(),
+    auditor: {
+      createEvent: async () => ({ async success() {}, async fail() {} }),
+    },
+  });
+  addRepairRoutes(routes, repairer);
   const server = createServer(
-    express()
-      .use(createRepairRouter({ httpAuth, repairer }))
-      .use(mockErrorHandler()),
+    express().use(routes.router).use(mockErrorHandler()),
   );
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;

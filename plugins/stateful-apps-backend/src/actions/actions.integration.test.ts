@@ -18,7 +18,7 @@ import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { DefaultStatefulAppsService } from '../apps/DefaultStatefulAppsService';
+import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 
 const ACTIONS = '/.backstage/actions/v1/actions';
@@ -133,7 +133,7 @@ describe('the actions', () => {
       notLive: [],
     };
     const listApps = jest
-      .spyOn(DefaultStatefulAppsService.prototype, 'listApps')
+      .spyOn(StatefulAppsService.prototype, 'listApps')
       .mockResolvedValue({
         ...body,
         items: [{ ...body.items[0], isFilling: true }],

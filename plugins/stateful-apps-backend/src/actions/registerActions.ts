@@ -1,5 +1,5 @@
 import { explainApp } from '@stateful-apps/engine/actions';
-import { StatefulAppsService } from '../apps/StatefulAppsService';
+import { AppCalls } from '../apps/routes';
 import { ActionsRegistryService } from '../context/actionsRegistry';
 import { registerForecast } from './registerForecast';
 import { registerGetApp } from './registerGetApp';
@@ -12,7 +12,7 @@ const RECENT_ENTRIES = 10;
 /** The action `explain-stateful-app`. */
 function registerExplainApp(
   registry: ActionsRegistryService,
-  service: StatefulAppsService,
+  calls: AppCalls,
 ): void {
   registry.register({
     name: 'explain-stateful-app',
@@ -43,9 +43,9 @@ function registerExplainApp(
     async action({ input, credentials }) {
       const caller = { credentials };
       const [view, advice, timeline] = await Promise.all([
-        service.getApp(input, caller),
-        service.getAdvice(input, caller),
-        service.getTimeline({ ref: input, limit: RECENT_ENTRIES }, caller),
+        calls.getApp({ ref: input }, caller),
+        calls.getAdvice({ ref: input }, caller),
+        calls.getTimeline({ ref: input, limit: RECENT_ENTRIES }, caller),
       ]);
       const { state, reason } = view.verdict;
       const explanation = explainApp({
@@ -64,10 +64,10 @@ function registerExplainApp(
  */
 export function registerActions(
   registry: ActionsRegistryService,
-  service: StatefulAppsService,
+  calls: AppCalls,
 ): void {
-  registerListApps(registry, service);
-  registerGetApp(registry, service);
-  registerExplainApp(registry, service);
-  registerForecast(registry, service);
+  registerListApps(registry, calls);
+  registerGetApp(registry, calls);
+  registerExplainApp(registry, calls);
+  registerForecast(registry, calls);
 }

@@ -4,14 +4,14 @@ import {
   FORECAST_HARMS,
   FORECAST_OUTCOMES,
 } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsService } from '../apps/StatefulAppsService';
+import { AppCalls } from '../apps/routes';
 import { clusterForecastSchema } from '../lib/schemas';
 import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
 
 /** The action `forecast-stateful-apps`. */
 export function registerForecast(
   registry: ActionsRegistryService,
-  service: StatefulAppsService,
+  calls: AppCalls,
 ): void {
   registry.register({
     name: 'forecast-stateful-apps',
@@ -143,7 +143,7 @@ Go ahead only if gate.decision is proceed. A drain keeps the node's disks: befor
       );
       const request = readQuery(clusterForecastSchema, given);
       return {
-        output: await service.getClusterForecast(request, { credentials }),
+        output: await calls.getClusterForecast(request, { credentials }),
       };
     },
   });

@@ -1,11 +1,11 @@
-import { StatefulAppsService } from '../apps/StatefulAppsService';
+import { AppCalls } from '../apps/routes';
 import { ActionsRegistryService } from '../context/actionsRegistry';
 import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
 
 /** The action `get-stateful-app`. */
 export function registerGetApp(
   registry: ActionsRegistryService,
-  service: StatefulAppsService,
+  calls: AppCalls,
 ): void {
   registry.register({
     name: 'get-stateful-app',
@@ -103,7 +103,7 @@ export function registerGetApp(
     ],
     // The output schema strips the view's other fields.
     action: async ({ input, credentials }) => ({
-      output: await service.getApp(input, { credentials }),
+      output: await calls.getApp({ ref: input }, { credentials }),
     }),
   });
 }

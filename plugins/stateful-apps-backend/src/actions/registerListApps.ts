@@ -3,7 +3,7 @@ import {
   HEALTH_STATES,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsService } from '../apps/StatefulAppsService';
+import { AppCalls } from '../apps/routes';
 import { ActionsRegistryService } from '../context/actionsRegistry';
 import { READ_ONLY_ATTRIBUTES } from './shared';
 
@@ -24,7 +24,7 @@ function describeUnread({ clusters }: AppListView, asked?: string): string[] {
 /** The action `list-stateful-apps`. */
 export function registerListApps(
   registry: ActionsRegistryService,
-  service: StatefulAppsService,
+  calls: AppCalls,
 ): void {
   registry.register({
     name: 'list-stateful-apps',
@@ -126,7 +126,7 @@ An app must match all filters. Only apps that the caller may read are listed.`,
         clusters: cluster ? [cluster] : undefined,
         namespaces: namespace ? [namespace] : undefined,
       };
-      const list = await service.listApps(
+      const list = await calls.listApps(
         {
           ...rest,
           states: state && [state],
@@ -138,7 +138,7 @@ An app must match all filters. Only apps that the caller may read are listed.`,
       const isEmptyPlace =
         list.total === 0 &&
         (cluster || namespace) &&
-        (await service.listApps({ ...place, limit: 1 }, { credentials }))
+        (await calls.listApps({ ...place, limit: 1 }, { credentials }))
           .total === 0;
       const where = [
         namespace && `namespace ${namespace}`,

@@ -1,4 +1,4 @@
-import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { mockServices } from '@backstage/backend-test-utils';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseRepairJournal } from '../operations/journal/DatabaseRepairJournal';
@@ -49,17 +49,11 @@ async function pages(mayRead, query) {
       load: async () => {},
       of: record => (record ? [record.statefulSet.uid] : []),
     },
-    authorizer: { matcher: async () => mayRead },
-    auditor: { createEvent: async () => ({ success() {}, fail() {} }) },
-    auth: mockServices.auth(),
   });
   const found = [];
   let cursor;
   do {
-    const page = await service.list(
-      { ...query, cursor },
-      { credentials: mockCredentials.user() },
-    );
+    const page = await service.list({ ...query, cursor }, mayRead);
     found.push(page.items.map(it => it.id));
     cursor = page.nextCursor;
   } while (cursor);

@@ -1,26 +1,22 @@
-import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
-import {
-  ActivityView,
-  statefulAppsAppReadPermission,
-} from '@stateful-apps/backstage-plugin-common';
+import { ActivityView } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
   titleOfRun,
   withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { z } from 'zod';
 import { decodeCursor, encodeCursor } from '../apps/query';
-import { CallAuditor } from '../auth/CallAuditor';
 import { AppAccess } from '../auth/createAppAccess';
 import { appColumns } from '../lib/database/queries';
-import { CallOptions } from '../lib/http';
 import { RepairRow } from '../operations/journal/rows';
 import { AppStore } from '../status/AppStore';
 
 /** How many runs are read at once for a caller who may read only some. */
 const BATCH = 2_000;
 
+type Matcher = (app: AppResource) => boolean;
 type Position = [approvedAt: string, id: string];
 type Key = Pick<
   RepairRow,
@@ -35,33 +31,15 @@ interface ActivityQuery {
 
 /** Lists the journal's runs of all apps, each to the callers who can read it on its app's page. */
 export class ActivityService {
-  readonly #audit: CallAuditor;
-
   constructor(
-    private readonly options: Pick<AppAccess, 'authorizer' | 'owners'> & {
+    private readonly options: Pick<AppAccess, 'owners'> & {
       knex: Knex;
       store: AppStore;
-      auditor: AuditorService;
-      auth: AuthService;
     },
-  ) {
-    this.#audit = new CallAuditor(options);
-  }
+  ) {}
 
-  list(query: ActivityQuery, caller: CallOptions): Promise<ActivityView> {
-    return this.#audit.audit(
-      { eventId: 'app-read', severityLevel: 'low' },
-      { queryType: 'activity' },
-      caller,
-      () => this.#read(query, caller),
-    );
-  }
-
-  async #read(
-    query: ActivityQuery,
-    caller: CallOptions,
-  ): Promise<ActivityView> {
-    const keys = await this.#readable(query, caller);
+  async list(query: ActivityQuery, mayRead: Matcher): Promise<ActivityView> {
+    const keys = await this.#readable(query, mayRead);
     const page = keys.slice(0, query.limit);
     const rows = await this.#newestFirst()
       .whereIn(
@@ -109,13 +87,9 @@ export class ActivityService {
   /** More than a page of readable runs, if there are so many. A cursor thus never names a hidden run. */
   async #readable(
     { cluster, limit, cursor }: ActivityQuery,
-    { credentials }: CallOptions,
+    mayRead: Matcher,
   ): Promise<Key[]> {
-    const { authorizer, owners, store } = this.options;
-    const mayRead = await authorizer.matcher(
-      statefulAppsAppReadPermission,
-      credentials,
-    );
+    const { owners, store } = this.options;
     let before: Position | undefined = cursor
       ? decodeCursor(z.tuple([z.string(), z.string()]), cursor)
       : undefined;

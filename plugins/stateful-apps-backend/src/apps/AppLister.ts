@@ -19,7 +19,7 @@ import {
   pageOfRows,
   visibleClusters,
 } from './query';
-import { ListAppsRequest } from './StatefulAppsService';
+import { ListAppsRequest } from './requests';
 
 /** Lists the apps of the fleet, or of one entity. */
 export class AppLister {

@@ -46,7 +46,7 @@ import { ClusterStore, ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DrainCache } from './DrainCache';
 import { forecastDeletedApp } from './forecastDeletedApp';
 import { decodeCursor, encodeCursor } from './query';
-import { ClusterRequest } from './StatefulAppsService';
+import { ClusterRequest } from './requests';
 
 /** The longest time between two turns of the event loop, apart from one app's forecast. */
 const SLICE_MS = 8;

@@ -6,12 +6,9 @@ import { DeletedApps } from '../deletedApps/DeletedApps';
 import { LeftoversService } from '../deletedApps/LeftoversService';
 import { AppLogs } from '../logs/AppLogs';
 import { AppEntities } from './AppEntities';
-import { AuditedStatefulAppsService } from './AuditedStatefulAppsService';
-import { AuthorizedStatefulAppsService } from './AuthorizedStatefulAppsService';
-import { DefaultStatefulAppsService } from './DefaultStatefulAppsService';
 import { StatefulAppsService } from './StatefulAppsService';
 
-/** The service audits, then authorizes each call. */
+/** Assembles the service behind the read API. */
 export function createAppsService(
   options: FeatureContext & {
     settings: CreateSettings;
@@ -24,12 +21,10 @@ export function createAppsService(
   const entities = new AppEntities(options);
   const runs = new BackupRuns(options.knex);
   const states = new BackupStates(options.knex, options.clock);
-  const inner = new DefaultStatefulAppsService({
+  return new StatefulAppsService({
     ...options,
     logs,
     entities,
     scheduledRuns: record => runs.scheduled(setKeyOf(record), states),
   });
-  const authorized = new AuthorizedStatefulAppsService({ ...options, inner });
-  return new AuditedStatefulAppsService({ ...options, inner: authorized });
 }

@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 import { AppRecord, AppStore } from '../status/AppStore';
-import { AppFilter, ClusterFilter } from './StatefulAppsService';
+import { AppFilter, ClusterFilter } from './requests';
 
 /**
  * How often an open stream is reauthorized. Heartbeats are more frequent, so

@@ -16,7 +16,7 @@ import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
 import { storedText } from '../lib/schemas';
 import { AppRecord } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
-import { ClusterFilter, ListAppsRequest } from './StatefulAppsService';
+import { ClusterFilter, ListAppsRequest } from './requests';
 
 /** Encodes the position after which the next page starts. */
 export function encodeCursor(position: readonly unknown[]): string {

@@ -8,7 +8,7 @@ import { AppMatcher } from '../auth/AppType';
 import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../status/AppStore';
-import { AppFilter, ClusterFilter } from './StatefulAppsService';
+import { AppFilter, ClusterFilter } from './requests';
 
 /** What a caller may see. */
 export interface ReaderScope {

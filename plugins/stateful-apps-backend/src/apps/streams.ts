@@ -11,7 +11,7 @@ import { AppLog } from '../logs/AppLog';
 import { AppRecord, AppStore } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
 import { visibleClusters } from './query';
-import { AppFilter, ClusterFilter } from './StatefulAppsService';
+import { AppFilter, ClusterFilter } from './requests';
 
 /** An idle stream sends a heartbeat this often. */
 const HEARTBEAT_MS = 10_000;

@@ -24,6 +24,7 @@ import {
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
+import { CallOptions } from '../lib/http';
 import { AppStore } from '../status/AppStore';
 import { Recreations } from '../status/Recreations';
 import { AccessControl } from './AccessControl';
@@ -70,6 +71,14 @@ export class AppAuthorizer {
       control?: AccessControl;
     },
   ) {}
+
+  /** The check of a route that reads one app. */
+  readonly requireRead = ({ ref }: { ref: AppRef }, call: CallOptions) =>
+    this.require(statefulAppsAppReadPermission, ref, call.credentials);
+
+  /** The check of a route that lists what belongs to apps. It filters, and refuses nobody. */
+  readonly readableApps = (_input: unknown, call: CallOptions) =>
+    this.matcher(statefulAppsAppReadPermission, call.credentials);
 
   /** @throws NotAllowedError that names the permission. */
   async require(

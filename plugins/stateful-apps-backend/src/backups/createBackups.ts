@@ -17,11 +17,9 @@ import { BackupStrategy } from './runs/BackupScheduler';
 import { ConsulStatus } from './runs/ConsulStatus';
 import { ConsulStrategy } from './runs/ConsulStrategy';
 import { LiveSnapshots } from './runs/LiveSnapshots';
-import { AuditedBackupService } from './service/AuditedBackupService';
-import { AuthorizedBackupService } from './service/AuthorizedBackupService';
 import { BackupAccess } from './service/BackupAccess';
+import { BackupPermissions } from './service/BackupPermissions';
 import { BackupService } from './service/BackupService';
-import { DefaultBackupService } from './service/DefaultBackupService';
 import { BackupSettings, scheduleWarnings } from './settings';
 import {
   createRunParts,
@@ -43,7 +41,7 @@ type Options = FeatureContext &
   };
 
 export interface Backups {
-  service: BackupService;
+  permissions: BackupPermissions;
   /** Why backups are disabled for every app. */
   disabled?: string;
   /** Absent if backups are disabled for every app. */
@@ -55,7 +53,7 @@ export interface Backups {
   stop(): Promise<void>;
 }
 
-/** Assembles backups, and starts the scheduler of backups and snapshots. If backups are disabled, the service only says why. */
+/** Assembles backups, and starts the scheduler of backups and snapshots. */
 export async function createBackups(options: Options): Promise<Backups> {
   const { disabled } = options.settings;
   const isRetired = (cluster: string) =>
@@ -79,16 +77,15 @@ export async function createBackups(options: Options): Promise<Backups> {
       undefined,
   };
   const consul = disabled ? undefined : await startBackups(parts);
-  const { inner, forRestore, storage } = consul ?? {};
+  const { service, forRestore, storage } = consul ?? {};
   const { memories, stop } = startSchedules(parts, consul?.strategy);
-  const authorized = new AuthorizedBackupService({
+  const permissions = new BackupPermissions({
     ...options,
-    inner,
+    service,
     whyNoRepairs: ref => repairDisabledReason(options.repairSettings, ref),
   });
-  const service = new AuditedBackupService({ ...options, inner: authorized });
   return {
-    service,
+    permissions,
     disabled,
     forRestore,
     storage,
@@ -106,7 +103,7 @@ async function startBackups(
     Installation & { isRetired: (cluster: string) => boolean },
 ): Promise<
   Pick<Backups, 'forRestore' | 'storage' | 'stop'> & {
-    inner: BackupService;
+    service: BackupService;
     strategy: BackupStrategy;
   }
 > {
@@ -157,7 +154,7 @@ async function startBackups(
   });
 
   return {
-    inner: new DefaultBackupService({ ...parts, runner, status }),
+    service: new BackupService({ ...parts, runner, status }),
     forRestore: {
       repository,
       taker: runner,

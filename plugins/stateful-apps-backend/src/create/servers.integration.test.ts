@@ -16,7 +16,7 @@ import { consulRequest } from '../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../__testUtils__/FakeCreateGateway';
 import { makeView } from '../__testUtils__/makeView';
 import { AppRecord } from '../status/AppStore';
-import { DefaultAppCreationService } from './DefaultAppCreationService';
+import { AppCreationService } from './AppCreationService';
 
 const NEWER = { resources: { limits: { memory: '1Gi' } } };
 const HEALTHY = loadFixture('consul-persistent-healthy');
@@ -32,7 +32,7 @@ describe('changing an existing Consul cluster', () => {
   let cluster: FakeCreateGateway;
   let state: HealthState;
   let observed: typeof HEALTHY | undefined;
-  let creator: DefaultAppCreationService;
+  let creator: AppCreationService;
   /** The resource whose watch has just broken. */
   let reconnecting: string | undefined;
 
@@ -62,7 +62,7 @@ describe('changing an existing Consul cluster', () => {
     state = 'healthy';
     observed = HEALTHY;
     reconnecting = undefined;
-    creator = new DefaultAppCreationService({
+    creator = new AppCreationService({
       inputs: { inputsOf: () => observed },
       gateway: cluster,
       fleet: {

@@ -1,4 +1,4 @@
-import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { loadFixture } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { LeftoversService } from './LeftoversService';
@@ -47,26 +47,17 @@ function list(
     gateway: {
       list: async () => ({ items: [job], metadata: { resourceVersion: '1' } }),
     },
-    authorizer: {
-      matcher:
-        async () =>
-        ({ owners }) =>
-          mayRead || owners.includes('shop'),
-    },
     snapshotOwners: {
       recordsIn: async () =>
         new Map([['own', { name: ref.name, owners: ['shop'] }]]),
     },
     owners: { ofLeftovers: async () => [] },
-    auditor: mockServices.auditor.mock({
-      createEvent: async () => ({
-        success: async () => {},
-        fail: async () => {},
-      }),
-    }),
-    auth: mockServices.auth(),
     clock: new ManualClock(),
-  } as never).list({}, { credentials: mockCredentials.user() });
+  } as never).list(
+    {},
+    { credentials: mockCredentials.user() },
+    ({ owners }) => mayRead || owners.includes('shop'),
+  );
 }
 
 describe('the PVCs of deleted StatefulSets', () => {

@@ -1,4 +1,3 @@
-import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   LeftoverClaimsView,
@@ -13,7 +12,6 @@ import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { commonOwnership } from '@stateful-apps/engine/create';
 import { describeDeletedSet } from '@stateful-apps/engine/status';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
-import { CallAuditor } from '../auth/CallAuditor';
 import { AppOwners } from '../auth/owners';
 import { OwnerRecord, SnapshotOwners } from '../auth/SnapshotOwners';
 import { recordKey } from '../status/snapshotRecords';
@@ -44,7 +42,6 @@ export interface LeftoverClaims {
 
 /** Lists the PVCs, VolumeSnapshots and retained contents of deleted StatefulSets to callers who could read those apps. */
 export class LeftoversService {
-  readonly #audit: CallAuditor;
   readonly #mounted = new Map<
     string,
     { at: number; claims: Promise<Set<string>> }
@@ -58,32 +55,16 @@ export class LeftoversService {
       snapshotOwners: Pick<SnapshotOwners, 'recordsIn'>;
       deleted?: DeletedApps;
       gateway: Gateway;
-      auditor: AuditorService;
-      auth: AuthService;
       clock: Clock;
     },
-  ) {
-    this.#audit = new CallAuditor(options);
-  }
+  ) {}
 
-  list(filter: Filter, caller: CallOptions): Promise<LeftoverClaimsView> {
-    return this.#audit.audit(
-      { eventId: 'app-read', severityLevel: 'low' },
-      { queryType: 'leftover-claims', ...filter },
-      caller,
-      () => this.#read(filter, caller),
-    );
-  }
-
-  async #read(
+  async list(
     filter: Filter,
     { credentials }: CallOptions,
+    mayRead: Matcher,
   ): Promise<LeftoverClaimsView> {
-    const { fleet, authorizer, snapshotOwners } = this.options;
-    const mayRead = await authorizer.matcher(
-      statefulAppsAppReadPermission,
-      credentials,
-    );
+    const { fleet, snapshotOwners } = this.options;
     const view: LeftoverClaimsView = { items: [], problems: [] };
     const problems = new Set<string>();
     const namespaces = new Set<string>();

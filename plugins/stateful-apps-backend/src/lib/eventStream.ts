@@ -86,8 +86,11 @@ const MAX_STREAMS = 256;
 export class StreamSlots {
   readonly #taken = new Map<string, number>();
 
-  /** Takes a slot. Returns a function that releases it. */
-  take(credentials: BackstageCredentials): () => void {
+  /** Holds a slot while `run` runs. */
+  async hold<T>(
+    credentials: BackstageCredentials,
+    run: () => Promise<T>,
+  ): Promise<T> {
     const key = principalKey(credentials);
     const taken = this.#taken.get(key) ?? 0;
     if (taken >= MAX_STREAMS) {
@@ -96,13 +99,12 @@ export class StreamSlots {
       );
     }
     this.#taken.set(key, taken + 1);
-    let isReleased = false;
-    return () => {
-      if (isReleased) return;
-      isReleased = true;
+    try {
+      return await run();
+    } finally {
       const left = (this.#taken.get(key) ?? 1) - 1;
       if (left > 0) this.#taken.set(key, left);
       else this.#taken.delete(key);
-    };
+    }
   }
 }

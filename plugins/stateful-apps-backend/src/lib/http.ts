@@ -1,7 +1,7 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { InputError } from '@backstage/errors';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { Request } from 'express';
+import { Request, Response } from 'express';
 import { z } from 'zod';
 import { appRefSchema } from './schemas';
 
@@ -10,6 +10,8 @@ export interface CallOptions {
   credentials: BackstageCredentials;
   /** The HTTP request behind it, for the audit log. */
   request?: Request;
+  /** Aborted when the caller disconnects. A write in flight is awaited. */
+  signal?: AbortSignal;
 }
 
 /**
@@ -34,9 +36,31 @@ export function queryWithKeys(request: Request): object {
   return { ...query, keys: searchParams.getAll('key') };
 }
 
-/** The app that a path names. */
-export function appRefFromPath(request: Request): AppRef {
-  return readQuery(appRefSchema, request.params);
+/** The app that a request's path names. */
+export function appOf(request: Request): { ref: AppRef } {
+  return { ref: readQuery(appRefSchema, request.params) };
+}
+
+/** Reads the path's app, and the fields of one more part of the request. */
+export function appWith<T>(
+  request: Request,
+  part: 'query' | 'params' | 'body',
+  schema: z.ZodType<T>,
+) {
+  return { ...readQuery(schema, request[part]), ...appOf(request) };
+}
+
+/** Sends compact JSON. `response.json` indents in development, which doubles the size. */
+export function sendJson<T>(
+  response: Response<T>,
+  body: NoInfer<T>,
+  {
+    status = 200,
+    cache = 'no-store',
+  }: { status?: number; cache?: string } = {},
+): void {
+  response.status(status).set('Cache-Control', cache).type('json');
+  (response as Response).send(JSON.stringify(body));
 }
 
 /** Identifies a caller for per-user limits and caches. */

@@ -1,4 +1,3 @@
-import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   RepairApproval,
@@ -8,13 +7,10 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Request } from 'express';
+import { CallOptions } from '../lib/http';
 
 /** The caller of the repair API. */
-export interface RepairCall {
-  credentials: BackstageCredentials;
-  /** For the audit log. */
-  request?: Request;
+export interface RepairCall extends CallOptions {
   /** Set if a plan must not reveal which keys exist. */
   hidesNames?: boolean;
 }

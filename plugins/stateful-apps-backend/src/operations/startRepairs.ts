@@ -1,5 +1,6 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { parseCopyImage } from '@stateful-apps/backstage-plugin-common/internal';
+import { RouteTable } from '../auth/RouteTable';
 import { recordStartedCopies } from '../backups/trials/recordStartedCopies';
 import { RestoreTrials } from '../backups/trials/RestoreTrials';
 import { RestoreSource } from '../backups/types';
@@ -9,7 +10,6 @@ import { CreatedApps } from '../create/CreatedApps';
 import { RunningOperations } from '../create/RunningOperations';
 import { RepairSettings } from '../lib/repairSettings';
 import { AppStore } from '../status/AppStore';
-import { AuditedRepairService } from './AuditedRepairService';
 import { AuthorizedRepairService } from './AuthorizedRepairService';
 import { createRepairs } from './createRepairs';
 import { CurrentRuns } from './CurrentRuns';
@@ -19,13 +19,13 @@ import { readAutoscalers, readPodStart } from './facts/podStart';
 import { hasSnapshotToken } from './facts/snapshotToken';
 import { volumeLoaders } from './facts/volumeFacts';
 import { HostConfirmer } from './hosts/HostConfirmer';
-import { createHostRouter } from './hosts/router';
-import { createLossRouter } from './lossRouter';
+import { addHostRoute } from './hosts/routes';
+import { addLossRoute } from './lossRoutes';
 import { RecoveryChecks } from './recovery/RecoveryChecks';
 import { RecoveryResults } from './recovery/RecoveryResults';
-import { createRecoveryRouter } from './recovery/router';
+import { addRecoveryRoutes } from './recovery/routes';
 import { RepairTraces } from './RepairTraces';
-import { createRepairRouter } from './router';
+import { addRepairRoutes } from './routes';
 import { expireCopies } from './volumes/expireCopies';
 
 /** Loads what the status of an app says about its runs. */
@@ -45,8 +45,9 @@ export async function loadRunStatus(context: PluginContext, store: AppStore) {
   return { runs, recoveries, trials, repairs };
 }
 
-/** Starts the executor, unless repairs are disabled. The service audits, then authorizes each call. */
+/** Adds the routes of repairs, and starts the executor unless repairs are disabled. */
 export function startRepairs(
+  routes: RouteTable,
   options: FeatureContext & {
     settings: RepairSettings;
     runs: CurrentRuns;
@@ -88,23 +89,20 @@ export function startRepairs(
     ...options,
     inner: new DefaultRepairService(parts),
   });
-  const repairer = new AuditedRepairService({ ...options, inner: authorized });
+  const repairer = addRepairRoutes(routes, authorized);
   const hostConfirmer = new HostConfirmer({ ...options, repairer: authorized });
   const recoveryChecks = new RecoveryChecks({
     ...parts,
     results: options.recoveries,
   });
+  addHostRoute(routes, options, hostConfirmer);
+  addLossRoute(routes, options);
+  addRecoveryRoutes(routes, options.authorizer, recoveryChecks);
   return {
     repairer,
     recoveryChecks,
     operations: new RunningOperations(parts),
     memories: repairs.memories,
-    routers: [
-      createRepairRouter({ ...options, repairer }),
-      createHostRouter({ ...options, hostConfirmer }),
-      createLossRouter(options),
-      createRecoveryRouter({ ...options, recoveryChecks }),
-    ],
     startUnattended(shutdown: AbortSignal) {
       void recoveryChecks.runUnattended(shutdown);
       void expireCopies(options, shutdown);

@@ -36,7 +36,7 @@ import { LastSettings } from '../LastSettings';
 import { readKubeObject } from '../../gateway/kubeObject';
 import { AppStore } from '../../status/AppStore';
 import { WatchedCluster } from '../../watch/types';
-import { OwnerFilter } from '../AppCreationService';
+import { OwnerFilter } from '../requests';
 import { CreateSettings, missingAclToken } from '../settings';
 import { desiredObject, gatewayRef, objectRef } from '../write/objects';
 import { checkBackups } from './checkBackups';

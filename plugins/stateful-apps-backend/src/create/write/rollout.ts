@@ -19,8 +19,8 @@ import {
   PreflightFacts,
 } from '@stateful-apps/engine/create';
 import { Clock, sleep } from '../../lib/clock';
+import { CallOptions } from '../../lib/http';
 import { AppStore } from '../../status/AppStore';
-import { CreationCall } from '../AppCreationService';
 
 const POLL_MS = 500;
 /** A server leaves within its grace period, which is 30 s by default, and an election may follow. */
@@ -33,19 +33,19 @@ export interface RolloutRepairs {
   plan(
     ref: AppRef,
     request: RepairRequest,
-    call: CreationCall,
+    call: CallOptions,
   ): Promise<RepairPlanView>;
   start(
     ref: AppRef,
     approval: RepairApproval,
-    call: CreationCall,
+    call: CallOptions,
   ): Promise<unknown>;
 }
 
 interface Waiting {
   store: Pick<AppStore, 'get'>;
   clock: Clock;
-  call: CreationCall;
+  call: CallOptions;
 }
 
 async function until(

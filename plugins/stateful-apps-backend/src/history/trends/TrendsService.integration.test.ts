@@ -64,11 +64,8 @@ describe.each(databases.eachSupportedId())('TrendsService, %p', id => {
       backupRuns,
       apps: { record: () => ({ statefulSet }) } as any,
       authorizer: {
-        require: async () => {},
         readableSets: async () => ({ readsEarlier }),
       } as any,
-      auditor: mockServices.auditor.mock(),
-      auth: mockServices.auth(),
       clock,
     });
     const events = async () => {

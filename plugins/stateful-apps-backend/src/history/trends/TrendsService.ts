@@ -1,13 +1,10 @@
-import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   BackupRun,
-  statefulAppsAppReadPermission,
   TrendRange,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
-import { CallAuditor } from '../../auth/CallAuditor';
 import { AppAccess } from '../../auth/createAppAccess';
 import { Clock } from '../../lib/clock';
 import { CallOptions } from '../../lib/http';
@@ -16,10 +13,8 @@ import { MAX_ENTRIES, TimelineStore } from '../timeline/TimelineStore';
 import { TrendRecorder } from './TrendRecorder';
 import { rangeStart, trendsView } from './trendsView';
 
-/** Serves an app's trends to callers who may read the app. */
+/** Serves an app's trends. */
 export class TrendsService {
-  readonly #audit: CallAuditor;
-
   constructor(
     private readonly options: {
       recorder: TrendRecorder;
@@ -32,34 +27,16 @@ export class TrendsService {
       };
       apps: AppLookup;
       authorizer: AppAccess['authorizer'];
-      auditor: AuditorService;
-      auth: AuthService;
       clock: Clock;
     },
-  ) {
-    this.#audit = new CallAuditor(options);
-  }
+  ) {}
 
-  get(
-    ref: AppRef,
-    range: TrendRange,
-    caller: CallOptions,
-  ): Promise<TrendsView> {
-    return this.#audit.audit(
-      { eventId: 'app-read', severityLevel: 'low' },
-      { queryType: 'trends', app: { ...ref } },
-      caller,
-      () => this.#read(ref, range, caller),
-    );
-  }
-
-  async #read(
+  async get(
     ref: AppRef,
     range: TrendRange,
     { credentials }: CallOptions,
   ): Promise<TrendsView> {
     const { recorder, timelines, backupRuns, apps, authorizer } = this.options;
-    await authorizer.require(statefulAppsAppReadPermission, ref, credentials);
     const { statefulSet } = apps.record(ref);
     const { creationTimestamp = '' } = statefulSet;
     const now = this.options.clock.now();

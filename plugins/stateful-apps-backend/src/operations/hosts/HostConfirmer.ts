@@ -1,8 +1,6 @@
-import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
   InputError,
-  NotAllowedError,
   ServiceUnavailableError,
 } from '@backstage/errors';
 import {
@@ -20,60 +18,34 @@ import {
   addHostConfirmations,
   NO_ROOM_TO_CONFIRM,
 } from '@stateful-apps/engine/operations';
-import { AppAuthorizer } from '../../auth/AppAuthorizer';
-import { CallAuditor } from '../../auth/CallAuditor';
 import { callerOf } from '../../auth/callers';
-import { RepairSettings } from '../../lib/repairSettings';
 import { AppLookup } from '../../status/AppLookup';
 import { ObjectMeta } from '../actions/objects';
 import { RepairCall, RepairService } from '../RepairService';
-import { whyCannotConfirm } from './whyCannotConfirm';
 
 /** The StatefulSet's status changes often during an outage, and each change is a conflict. */
 const ATTEMPTS = 5;
 
 /** Records an administrator's confirmation that hosts are off, in the annotation that the plan's command sets. */
 export class HostConfirmer {
-  readonly #calls: CallAuditor;
-
   constructor(
     private readonly options: {
       apps: AppLookup;
       repairer: Pick<RepairService, 'plan'>;
       repairGateway: Pick<RepairGateway, 'getObject' | 'patchObject'>;
-      settings: RepairSettings;
-      authorizer: AppAuthorizer;
-      auditor: AuditorService;
-      auth: AuthService;
     },
-  ) {
-    this.#calls = new CallAuditor(options);
-  }
+  ) {}
 
   /** @throws ConflictError if the plan no longer lists one of the hosts with this outage. */
-  confirm(
+  async confirm(
     ref: AppRef,
     confirmation: HostConfirmation,
     call: RepairCall,
   ): Promise<ConfirmedHosts> {
-    return this.#calls.audit(
-      { eventId: 'app-repair', severityLevel: 'high' },
-      {
-        actionType: 'confirm-hosts',
-        app: { ...ref },
-        hosts: confirmation.hosts,
-      },
-      call,
-      async () => {
-        const why = await whyCannotConfirm(this.options, ref, call.credentials);
-        if (why) throw new NotAllowedError(why);
-        const { uid } = this.options.apps.record(ref).statefulSet;
-        const hosts = await this.#listedHosts(ref, confirmation, call);
-        await this.#annotate(ref, uid, hosts, callerOf(call.credentials));
-        return { hosts };
-      },
-      ({ hosts }) => ({ meta: { confirmed: hosts.map(it => ({ ...it })) } }),
-    );
+    const { uid } = this.options.apps.record(ref).statefulSet;
+    const hosts = await this.#listedHosts(ref, confirmation, call);
+    await this.#annotate(ref, uid, hosts, callerOf(call.credentials));
+    return { hosts };
   }
 
   async #listedHosts(

@@ -13,9 +13,10 @@ import request from 'supertest';
 import { expectDescribed } from '../../__testUtils__/openApi';
 import { AccessControl } from '../../auth/AccessControl';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
+import { RouteTable } from '../../auth/RouteTable';
 import { AuthorizedRepairService } from '../AuthorizedRepairService';
 import { HostConfirmer } from './HostConfirmer';
-import { createHostRouter } from './router';
+import { addHostRoute } from './routes';
 
 const ROUTE = 'POST /apps/{cluster}/{namespace}/{name}/host-confirmations';
 const ADA = 'user:default/ada';
@@ -82,12 +83,13 @@ function prepare({ access = RULES, policy = AuthorizeResult.ALLOW } = {}) {
     repairer.plan(ref, { repair: 'quorum' }, { credentials });
   const listed = () => planRepair(inputs).guards.flatMap(it => it.hosts ?? []);
   async function confirm(hosts, credentials = ADMIN, names = undefined) {
-    const router = createHostRouter({
+    const routes = new RouteTable({
+      ...options,
       httpAuth: { credentials: async () => credentials },
-      hostConfirmer: new HostConfirmer({ ...options, repairer }),
     });
+    addHostRoute(routes, options, new HostConfirmer({ ...options, repairer }));
     const { status, body } = await request(
-      express().use(router).use(mockErrorHandler()),
+      express().use(routes.router).use(mockErrorHandler()),
     )
       .post(
         `/apps/${ref.cluster}/${ref.namespace}/${ref.name}/host-confirmations`,

@@ -1,6 +1,5 @@
 import {
   AuditorService,
-  AuthService,
   BackstageCredentials,
   HttpAuthService,
 } from '@backstage/backend-plugin-api';
@@ -16,12 +15,11 @@ import {
   summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import express from 'express';
-import Router from 'express-promise-router';
 import { AccessControl } from '../auth/AccessControl';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
-import { CallAuditor } from '../auth/CallAuditor';
+import { auditEvent } from '../auth/audit';
 import { decide } from '../auth/decide';
-import { jsonRoutes } from '../lib/apiRoutes';
+import { RouteTable } from '../auth/RouteTable';
 import { Clock, isoTime } from '../lib/clock';
 import { SetupChecker } from './SetupChecker';
 
@@ -48,33 +46,19 @@ async function authorize(
 }
 
 /** The route of the setup check. */
-export function createSetupRouter(options: {
-  httpAuth: HttpAuthService;
-  auditor: AuditorService;
-  auth: AuthService;
-  authorizer: AppAuthorizer;
-  control: AccessControl;
-  checker: SetupChecker;
-}): express.Router {
-  const { httpAuth, authorizer, control, checker } = options;
-  const auditor = new CallAuditor(options);
-  const router = Router();
-  const json = jsonRoutes(router, request =>
-    httpAuth.credentials(request, { allow: ['user', 'service'] }),
-  );
-  json('POST /setup/check', (request, credentials) =>
-    auditor.audit(
-      { eventId: 'setup-check', severityLevel: 'medium' },
-      {},
-      { credentials, request },
-      async () => {
-        await authorize(authorizer, credentials);
-        return checker.run(await control.describe(credentials));
-      },
-      ({ status }) => ({ meta: { status } }),
-    ),
-  );
-  return router;
+export function addSetupRoute(
+  routes: RouteTable,
+  options: { authorizer: AppAuthorizer; control: AccessControl },
+  checker: SetupChecker,
+): void {
+  routes.forAllCallers('POST /setup/check', {
+    read: () => ({}),
+    audit: () => auditEvent('setup-check', 'medium', undefined, {}),
+    authorize: (_, call) => authorize(options.authorizer, call.credentials),
+    serve: async (_, call) =>
+      checker.run(await options.control.describe(call.credentials)),
+    outcome: ({ status }) => ({ meta: { status } }),
+  });
 }
 
 const WAITING =
@@ -84,47 +68,49 @@ const WAITING =
 export function createDisabledRouter(
   options: ConstructorParameters<typeof AccessControl>[0] & {
     httpAuth: HttpAuthService;
+    auditor: AuditorService;
     clock: Clock;
   },
   faults: readonly StartupFault[],
   isRetrying: boolean,
 ): express.Router {
-  const { httpAuth, clock } = options;
-  const router = Router();
-  const json = jsonRoutes(router, request =>
-    httpAuth.credentials(request, { allow: ['user', 'service'] }),
-  );
+  const routes = new RouteTable(options);
   const disabled = () =>
     new ServiceUnavailableError(
       isRetrying ? WAITING : summarizeFault('plugin'),
     );
-  json('POST /setup/check', async (_request, credentials) => {
-    if (faults.some(it => it.feature === 'access')) throw disabled();
-    const control = new AccessControl(options);
-    await authorize(
-      {
-        decide: permission =>
-          decide({ ...options, control }, permission, credentials),
-        hint: ({ name }) => control.hint(name, credentials),
-      },
-      credentials,
-    );
-    const check: SetupCheck = {
-      id: 'startup',
-      title: 'Startup',
-      status: 'failed',
-      message: faults.map(it => it.message).join(' '),
-      fix: isRetrying
-        ? 'Correct the cause. The plugin then starts by itself, unless Backstage could not create its database client. In that case, restart the backend.'
-        : 'Correct the cause, and restart the backend.',
-    };
-    return {
-      asOf: isoTime(clock),
-      status: check.status,
-      checks: [check],
-      clusters: [],
-    };
+  routes.forAllCallers('POST /setup/check', {
+    read: () => ({}),
+    audit: 'none',
+    authorize: async (_, { credentials }) => {
+      if (faults.some(it => it.feature === 'access')) throw disabled();
+      const control = new AccessControl(options);
+      await authorize(
+        {
+          decide: permission =>
+            decide({ ...options, control }, permission, credentials),
+          hint: ({ name }) => control.hint(name, credentials),
+        },
+        credentials,
+      );
+    },
+    serve: async () => {
+      const check: SetupCheck = {
+        id: 'startup',
+        title: 'Startup',
+        status: 'failed',
+        message: faults.map(it => it.message).join(' '),
+        fix: isRetrying
+          ? 'Correct the cause. The plugin then starts by itself, unless Backstage could not create its database client. In that case, restart the backend.'
+          : 'Correct the cause, and restart the backend.',
+      };
+      return {
+        asOf: isoTime(options.clock),
+        status: check.status,
+        checks: [check],
+        clusters: [],
+      };
+    },
   });
-  router.use((_request, _response, next) => next(disabled()));
-  return router;
+  return routes.router.use((_request, _response, next) => next(disabled()));
 }

@@ -6,7 +6,7 @@ import { startCreationService } from '../__testUtils__/startCreationService';
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('RecordedAppCreationService', () => {
+describe('recordAction', () => {
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   async function timeline(): Promise<TimelineEntry[]> {

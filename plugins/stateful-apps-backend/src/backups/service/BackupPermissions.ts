@@ -2,13 +2,8 @@ import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import {
   AppRef,
-  BackupDiff,
   BackupOperation,
-  BackupRun,
   BackupsView,
-  BackupView,
-  Rehearsal,
-  statefulAppsAppReadPermission,
   statefulAppsBackupCreatePermission,
   statefulAppsBackupRehearsePermission,
   statefulAppsBackupRestorePermission,
@@ -17,14 +12,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppAuthorizer, AppPermission } from '../../auth/AppAuthorizer';
 import { whyNotGranted } from '../../auth/callers';
+import { CallOptions } from '../../lib/http';
 import { AppStore } from '../../status/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
-import {
-  BackupCall,
-  BackupService,
-  DiffOptions,
-  Upload,
-} from './BackupService';
+import { BackupService } from './BackupService';
 
 const PERMISSIONS: Readonly<Record<BackupOperation, AppPermission[]>> = {
   create: [statefulAppsBackupCreatePermission],
@@ -37,12 +28,12 @@ const PERMISSIONS: Readonly<Record<BackupOperation, AppPermission[]>> = {
   rehearse: [statefulAppsBackupRehearsePermission],
 };
 
-/** Checks that backups are enabled for the app, and the caller's permissions on it. `BackupAccess` checks those on a foreign backup's source. */
-export class AuthorizedBackupService implements BackupService {
+/** Checks that backups are enabled for the app, and the caller's permissions on it, before it hands out the service. `BackupAccess` checks those on a foreign backup's source. */
+export class BackupPermissions {
   constructor(
     private readonly options: {
       /** Absent if backups are disabled for every app. */
-      inner?: BackupService;
+      service?: BackupService;
       settings: BackupSettings;
       /** Restores and rehearsals use the repair credential. */
       whyNoRepairs: (ref: AppRef) => string | undefined;
@@ -52,8 +43,26 @@ export class AuthorizedBackupService implements BackupService {
     },
   ) {}
 
-  async list(ref: AppRef, call: BackupCall): Promise<BackupsView> {
-    await this.#requireRead(ref, call);
+  /** The check of a route that runs this operation. */
+  require(operation: BackupOperation) {
+    return async ({ ref }: { ref: AppRef }, call: CallOptions) => {
+      const reason = await this.#denialReason(operation, ref, call);
+      if (reason !== undefined) throw new NotAllowedError(reason);
+      return this.#service(ref);
+    };
+  }
+
+  readonly requireRead = async (input: { ref: AppRef }, call: CallOptions) => {
+    await this.options.authorizer.requireRead(input, call);
+    return this.#service(input.ref);
+  };
+
+  /** A reader also learns which operations are denied, and why backups are disabled. */
+  readonly requireList = async (
+    { ref }: { ref: AppRef },
+    call: CallOptions,
+  ) => {
+    await this.options.authorizer.requireRead({ ref }, call);
     const denied: BackupsView['denied'] = {};
     await Promise.all(
       (Object.keys(PERMISSIONS) as BackupOperation[]).map(async operation => {
@@ -62,74 +71,30 @@ export class AuthorizedBackupService implements BackupService {
       }),
     );
     const disabled = this.#disabledReason(ref);
-    if (disabled === undefined) {
-      return { ...(await this.#inner(ref).list(ref, call)), denied };
-    }
-    const status = { state: 'none' as const };
-    return { items: [], runs: [], status, warnings: [], disabled, denied };
-  }
+    const service = disabled === undefined && this.#service(ref);
+    return { service, denied, disabled };
+  };
 
-  async create(
-    ref: AppRef,
-    options: { wait?: boolean },
-    call: BackupCall,
-  ): Promise<BackupRun> {
-    await this.#require('create', ref, call);
-    return this.#inner(ref).create(ref, options, call);
-  }
-
-  async getRun(ref: AppRef, id: string, call: BackupCall): Promise<BackupRun> {
-    await this.#requireRead(ref, call);
-    return this.#inner(ref).getRun(ref, id, call);
-  }
-
-  async upload(
-    ref: AppRef,
-    file: Upload,
-    call: BackupCall,
-  ): Promise<BackupView> {
-    await this.#require('upload', ref, call);
-    return this.#inner(ref).upload(ref, file, call);
-  }
-
-  async download(
-    ...[ref, id, send, call]: Parameters<BackupService['download']>
-  ): Promise<void> {
-    await this.#require('download', ref, call);
-    return this.#inner(ref).download(ref, id, send, call);
-  }
-
-  async diff(
-    ref: AppRef,
-    id: string,
-    options: DiffOptions,
-    call: BackupCall,
-  ): Promise<BackupDiff> {
-    await this.#requireRead(ref, call);
-    if (options.values) await this.#require('download', ref, call);
-    const inner = this.#inner(ref);
+  readonly requireDiff = async (
+    { ref, values }: { ref: AppRef; values?: boolean },
+    call: CallOptions,
+  ) => {
+    await this.options.authorizer.requireRead({ ref }, call);
+    if (values) await this.require('download')({ ref }, call);
+    const service = this.#service(ref);
     // The live snapshot is taken with the management token, so its key names bypass Consul's ACLs.
     const whyNoRestore = await this.#denialReason('restore', ref, call);
     if (whyNoRestore && (await this.#denialReason('download', ref, call)))
       throw new NotAllowedError(
         `A comparison names the app's keys, so it requires the permission ${statefulAppsSnapshotDownloadPermission.name}, or the permissions to restore. ${whyNoRestore}`,
       );
-    return inner.diff(ref, id, options, call);
-  }
+    return service;
+  };
 
-  async rehearse(
-    ref: AppRef,
-    id: string,
-    call: BackupCall,
-  ): Promise<Rehearsal> {
-    await this.#require('rehearse', ref, call);
-    return this.#inner(ref).rehearse(ref, id, call);
-  }
-
-  #inner(ref: AppRef): BackupService {
-    const { inner } = this.options;
+  #service(ref: AppRef): BackupService {
+    const { service } = this.options;
     const disabled = this.#disabledReason(ref);
-    if (inner && disabled === undefined) return inner;
+    if (service && disabled === undefined) return service;
     throw new NotAllowedError(disabled);
   }
 
@@ -138,24 +103,10 @@ export class AuthorizedBackupService implements BackupService {
     return whyDisabled(settings, ref, store.get(ref)?.statefulSet);
   }
 
-  #requireRead(ref: AppRef, { credentials }: BackupCall): Promise<void> {
-    const permission = statefulAppsAppReadPermission;
-    return this.options.authorizer.require(permission, ref, credentials);
-  }
-
-  async #require(
-    operation: BackupOperation,
-    ref: AppRef,
-    call: BackupCall,
-  ): Promise<void> {
-    const reason = await this.#denialReason(operation, ref, call);
-    if (reason !== undefined) throw new NotAllowedError(reason);
-  }
-
   async #denialReason(
     operation: BackupOperation,
     ref: AppRef,
-    { credentials }: BackupCall,
+    { credentials }: CallOptions,
   ): Promise<string | undefined> {
     const { settings, authorizer, auth, whyNoRepairs } = this.options;
     // Without the StatefulSet, so that the reason does not reveal whether the app exists.

@@ -1,9 +1,4 @@
 import {
-  AuditorService,
-  AuthService,
-  HttpAuthService,
-} from '@backstage/backend-plugin-api';
-import {
   ConflictError,
   NotAllowedError,
   ServiceUnavailableError,
@@ -19,39 +14,31 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import { acceptedLossPatch } from '@stateful-apps/engine/operations';
-import express from 'express';
-import Router from 'express-promise-router';
 import { z } from 'zod';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
-import { CallAuditor } from '../auth/CallAuditor';
+import { auditEvent } from '../auth/audit';
 import { isUserInPerson } from '../auth/callers';
-import { jsonRoutes } from '../lib/apiRoutes';
+import { RouteTable } from '../auth/RouteTable';
 import { Clock } from '../lib/clock';
-import { appRefFromPath, readQuery } from '../lib/http';
+import { appWith, CallOptions } from '../lib/http';
 import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
 import { AppLookup } from '../status/AppLookup';
-import { RepairCall } from './RepairService';
 
 interface Options {
-  httpAuth: HttpAuthService;
   apps: AppLookup;
   repairGateway: Pick<RepairGateway, 'patchObject'>;
   settings: RepairSettings;
   authorizer: AppAuthorizer;
-  auditor: AuditorService;
-  auth: AuthService;
   clock: Clock;
 }
 
 const acceptanceSchema = z.strictObject({ at: z.iso.datetime() });
 
-/** Sets the annotation that the status's command sets, if the loss is still the one that the user saw. */
-async function acceptLoss(
-  { apps, repairGateway, settings, authorizer, clock }: Options,
+async function authorize(
+  { settings, authorizer }: Options,
   ref: AppRef,
-  at: string,
-  { credentials }: RepairCall,
-): Promise<{ at: string }> {
+  { credentials }: CallOptions,
+): Promise<void> {
   for (const permission of [
     statefulAppsAppReadPermission,
     statefulAppsBackupRestorePermission,
@@ -65,6 +52,14 @@ async function acceptLoss(
     throw new NotAllowedError(
       'Service tokens, actions and templates cannot accept a loss.',
     );
+}
+
+/** Sets the annotation that the status's command sets, if the loss is still the one that the user saw. */
+async function acceptLoss(
+  { apps, repairGateway, clock }: Options,
+  ref: AppRef,
+  at: string,
+): Promise<{ at: string }> {
   const { view, statefulSet } = apps.record(ref);
   if (Date.parse(view.loss?.at ?? '') !== Date.parse(at))
     throw new ConflictError(
@@ -88,29 +83,14 @@ async function acceptLoss(
 }
 
 /** The route that accepts a data loss. */
-export function createLossRouter(options: Options): express.Router {
-  const calls = new CallAuditor(options);
-  const router = Router();
+export function addLossRoute(routes: RouteTable, options: Options): void {
   // A service gets this far, so that the audit log has its refusal.
-  const json = jsonRoutes(router, async request => ({
-    request,
-    credentials: await options.httpAuth.credentials(request, {
-      allow: ['user', 'service'],
-    }),
-  }));
-  json(
-    `POST ${APP_PATH}/accepted-losses`,
-    (request, call) => {
-      const ref = appRefFromPath(request);
-      const { at } = readQuery(acceptanceSchema, request.body);
-      return calls.audit(
-        { eventId: 'app-repair', severityLevel: 'high' },
-        { actionType: 'accept-loss', app: { ...ref }, at },
-        call,
-        () => acceptLoss(options, ref, at, call),
-      );
-    },
-    { maxBody: '1kb' },
-  );
-  return router;
+  routes.forAllCallers(`POST ${APP_PATH}/accepted-losses`, {
+    maxBody: '1kb',
+    read: request => appWith(request, 'body', acceptanceSchema),
+    audit: ({ ref, at }) =>
+      auditEvent('app-repair', 'high', ref, { actionType: 'accept-loss', at }),
+    authorize: ({ ref }, call) => authorize(options, ref, call),
+    serve: ({ ref, at }) => acceptLoss(options, ref, at),
+  });
 }

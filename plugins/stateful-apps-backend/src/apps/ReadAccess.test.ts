@@ -1,7 +1,6 @@
 import { makeView } from '../__testUtils__/makeView';
-import { AuthorizedStatefulAppsService } from './AuthorizedStatefulAppsService';
+import { ReadAccess } from './ReadAccess';
 
-const { ref } = makeView();
 const credentials = { principal: { type: 'user' } };
 const auth = { isPrincipal: ({ principal }, type) => principal.type === type };
 const fail = () => Promise.reject(new Error('Down.'));
@@ -14,7 +13,7 @@ describe.each([
   const options = {
     auth,
     isPolicyAsked: true,
-    authorizer: { require: async () => {}, refusalOf },
+    authorizer: { refusalOf },
   };
 
   it('for a probe', async () => {
@@ -22,9 +21,10 @@ describe.each([
       { name: 'db-0' },
       { name: 'db-1', probeOutput: 'secret' },
     ];
-    const inner = { getApp: async () => makeView({ identities }) };
-    const service = new AuthorizedStatefulAppsService({ ...options, inner });
-    const view = await service.getApp(ref, { credentials });
+    const access = new ReadAccess(options);
+    const view = await access.present(makeView({ identities }), {
+      credentials,
+    });
     expect(view.identities[1]).toEqual({ name: 'db-1', probeOutput: output });
   });
 });

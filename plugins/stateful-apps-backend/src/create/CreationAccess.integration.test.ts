@@ -38,7 +38,7 @@ function onlyHere(
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('AuthorizedAppCreationService', () => {
+describe('CreationAccess', () => {
   let decisions: Record<string, PolicyDecision>;
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 

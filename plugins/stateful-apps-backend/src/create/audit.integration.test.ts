@@ -8,7 +8,7 @@ const by = { initiator: 'user:default/mock' };
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('AuditedAppCreationService', () => {
+describe('the audit log of creations and deletions', () => {
   let denied = false;
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 

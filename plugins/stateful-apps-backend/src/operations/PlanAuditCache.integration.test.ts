@@ -1,7 +1,8 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { AuditedRepairService } from './AuditedRepairService';
+import { RouteTable } from '../auth/RouteTable';
 import { RepairService } from './RepairService';
+import { addRepairRoutes } from './routes';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'consul' };
 const quorum = { repair: 'quorum' } as const;
@@ -11,14 +12,13 @@ type SeenPlan = Pick<RepairPlanView, 'id' | 'refusedBy'>;
 describe('the audit log of plans', () => {
   let plan: RepairService['plan'];
   let audited: Array<Record<string, unknown>>;
-  let repairer: AuditedRepairService;
+  let repairer: ReturnType<typeof addRepairRoutes>;
 
   beforeEach(() => {
     audited = [];
     const inner: Partial<RepairService> = { plan: (...call) => plan(...call) };
-    repairer = new AuditedRepairService({
-      inner: inner as RepairService,
-      auth: mockServices.auth(),
+    const routes = new RouteTable({
+      httpAuth: mockServices.httpAuth(),
       auditor: mockServices.auditor.mock({
         createEvent: async ({ severityLevel }) => ({
           success: async options => {
@@ -30,6 +30,7 @@ describe('the audit log of plans', () => {
         }),
       }),
     });
+    repairer = addRepairRoutes(routes, inner as RepairService);
   });
 
   function read(user = 'user:default/ada') {
