@@ -14,7 +14,6 @@ import { appColumns } from '../../lib/database/queries';
 import { InvalidSnapshotError } from '../snapshot/archive';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository, NewBackup, SnapshotSummary } from '../types';
-import { explainRefusal, unwrapUpload } from '../upload/unwrapUpload';
 import { BackupFiles, BadBackupFileError } from './BackupFiles';
 import { BackupIndex, BackupState } from './BackupIndex';
 import { isBackupId, newBackupId } from './manifest';
@@ -61,10 +60,7 @@ export class DefaultBackupRepository implements BackupRepository {
     const isUpload = backup.trigger === 'upload';
     await index.begin({ id, app, createdAt });
     try {
-      const received = limit(snapshot, maxBytes, signal);
-      const source = isUpload
-        ? limit(unwrapUpload(received), maxBytes, signal)
-        : received;
+      const source = limit(snapshot, maxBytes, signal);
       const file = await files.writeSnapshot({ id, app }, source, signal);
       const summary = await inspectSnapshot(
         files.readSnapshot({ id, app, file }, signal),
@@ -116,7 +112,7 @@ export class DefaultBackupRepository implements BackupRepository {
     } catch (error) {
       await this.#discard({ id, app }, signal);
       if (isUpload && error instanceof InvalidSnapshotError)
-        throw explainRefusal(error);
+        throw new InputError(`${error.message} ${error.fix}`);
       throw error instanceof BadBackupFileError
         ? new ConflictError(
             `The snapshot was not saved: the file was ${error.problem} when it was read back. Check the backup store.`,

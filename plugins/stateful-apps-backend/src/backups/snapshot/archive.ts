@@ -10,7 +10,7 @@ export class InvalidSnapshotError extends InputError {
   /** @param fix - What a user who has uploaded the file can do. */
   constructor(
     cause: string,
-    readonly fix?: string,
+    readonly fix = 'Upload a file from `consul snapshot save`.',
   ) {
     super(`The file is not a valid Consul snapshot: ${cause}.`);
   }
@@ -44,7 +44,8 @@ class Source {
     for await (const chunk of this.#read()) {
       for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
         const part = chunk.subarray(at, at + CHUNK_BYTES);
-        if (this.size === 0) this.isGzip = part[0] === 0x1f;
+        if (this.size === 0)
+          this.isGzip = part[0] === 0x1f && (part[1] ?? 0x8b) === 0x8b;
         this.#hash.update(part);
         this.size += part.length;
         yield part;
@@ -242,7 +243,7 @@ function readMeta(
 }
 
 /** Converts an error of zlib or tar-stream, after `size` bytes of input. */
-export function explain(
+function explain(
   error: unknown,
   { size, isGzip }: Pick<Source, 'size' | 'isGzip'>,
 ): InvalidSnapshotError {
@@ -259,11 +260,19 @@ export function explain(
     // zlib reads trailing bytes as the header of another gzip stream.
     return isGzip
       ? trailingData()
-      : new InvalidSnapshotError('it is not a gzip file');
+      : new InvalidSnapshotError(
+          'it is not a gzip file',
+          'Upload the file as `consul snapshot save` wrote it, and copy it out of a pod with `kubectl cp`. Undo a conversion first: `gzip` for an unpacked file, `base64 -d` for Base64, or `age -d` for a .snap.age file.',
+        );
   }
-  const layer = code?.startsWith('Z_') ? 'gzip stream' : 'tar archive';
+  if (!code?.startsWith('Z_')) {
+    return new InvalidSnapshotError(
+      `its tar archive is corrupt (${message})`,
+      'Upload the file as `consul snapshot save` wrote it. If it was gzipped again, run `gunzip` once.',
+    );
+  }
   return new InvalidSnapshotError(
-    `its ${layer} is corrupt (${message})`,
+    `its gzip stream is corrupt (${message})`,
     'A terminal or a transfer in text mode alters binary files. Copy the snapshot with `kubectl cp`, or use `kubectl exec` without -t.',
   );
 }

@@ -3,7 +3,6 @@ import { Encrypter, identityToRecipient } from 'age-encryption';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import {
   buildSnapshot,
@@ -13,13 +12,13 @@ import {
   streamOf,
   tarOf,
 } from '../../__testUtils__/snapshots';
-import { testKey } from '../repository/__testUtils__/keys';
+import { testKey } from './__testUtils__/keys';
 import {
   APP,
   HOUR_MS,
   NEW_BACKUP,
   StorageHarness,
-} from '../repository/__testUtils__/StorageHarness';
+} from './__testUtils__/StorageHarness';
 
 jest.setTimeout(60_000);
 
@@ -56,16 +55,6 @@ afterAll(() => StorageHarness.cleanUp());
 describe('an upload', () => {
   const base64 = () => snapshot.toString('base64').replace(/.{76}/g, '$&\r\n');
 
-  it.each([
-    ['gunzipped', () => gunzipSync(snapshot)],
-    ['gzipped again', () => gzipSync(snapshot)],
-    ['in Base64', () => `${base64()}\n`],
-    ['in Base64 with a byte order mark', () => `\ufeff${base64()}`],
-  ])('is stored as a snapshot if it is %s', async (_, make) => {
-    const stored = await buffer(backend.repository.read(await upload(make())));
-    expect(gunzipSync(stored).equals(gunzipSync(snapshot))).toBe(true);
-  });
-
   it('passes if Consul wrote it', async () => {
     const file = readFileSync(
       join(__dirname, '../snapshot/__fixtures__/consul-1.14.11.tgz'),
@@ -84,6 +73,9 @@ describe('an upload', () => {
   it.each([
     [/it is empty/, () => ''],
     [/not a gzip file.*consul snapshot save/, () => EXPORT],
+    [/not a gzip file.*`gzip` for an unpacked/, () => gunzipSync(snapshot)],
+    [/not a gzip file.*base64 -d/, base64],
+    [/tar archive is corrupt.*`gunzip` once/, () => gzipSync(snapshot)],
     [/not a gzip file/, () => utf16(base64())],
     [/tar archive is corrupt/, () => gzipSync(EXPORT)],
     [
@@ -102,13 +94,21 @@ describe('an upload', () => {
     [/data follows.*stdout/, () => concat(snapshot, 'Saved and verified')],
     [/truncated after 9000 bytes\. Copy/, () => snapshot.subarray(0, 9000)],
     [/truncated after 30 bytes/, () => snapshot.subarray(0, 30)],
-    [/truncated/, () => gzipSync(snapshot).subarray(0, 9000)],
+    [/tar archive is corrupt/, () => gzipSync(snapshot).subarray(0, 9000)],
     [/not a gzip file/, () => testKey(1)],
-    [/entry "a\.snap".*extract/, () => tarOf([['a.snap', snapshot]])],
+    [
+      /entry "a\.snap".*extract/,
+      async () => gzipSync(await tarOf([['a.snap', snapshot]])),
+    ],
     [
       /Vault's/,
-      () =>
-        tarOf([...snapshotFiles(Buffer.of(9)), ['SHA256SUMS.sealed', STATE]]),
+      async () =>
+        gzipSync(
+          await tarOf([
+            ...snapshotFiles(Buffer.of(9)),
+            ['SHA256SUMS.sealed', STATE],
+          ]),
+        ),
     ],
     [/Nomad/, () => withState(Buffer.of(0x80))],
     [/Consul's header/, () => withState(Buffer.alloc(1 << 20))],
