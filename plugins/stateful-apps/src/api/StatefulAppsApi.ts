@@ -59,20 +59,12 @@ export interface AppListQuery {
   search?: string;
   /** Only apps in one of these protection states. */
   protection?: ProtectionState[];
-  /** Only apps for which `isDataAtRisk` is true. */
-  dataAtRisk?: boolean;
-  /** Only apps with `hasSingleCopy`. */
-  singleCopy?: boolean;
-  /** Only apps with `hasUnknownCopies`. */
-  unknownCopies?: boolean;
   /** An entity reference, or the name of a user or group. */
   owner?: string;
   /** Only the apps that the user owns. */
   mine?: boolean;
   /** Only apps with a pod on this node. */
   node?: string;
-  /** Only apps for which `hasNoRecentBackup` is true. */
-  noRecentBackup?: boolean;
   /** Only apps with this recommendation. */
   recommendation?: AdviceReason;
   /** Adds `details` to each row. */

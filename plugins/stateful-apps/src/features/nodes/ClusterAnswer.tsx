@@ -151,14 +151,17 @@ export function ClusterAnswer(props: {
       </Typography>
       <AsyncContent answer={answer} of="whatIf">
         {view => {
-          const affected = view.items.filter(it => it.outcome !== 'unaffected');
+          const affected = view.items.filter(
+            it => !labelsOf(it.impact).includes('none'),
+          );
+          const unaffected = view.labelCounts.find(it => it.label === 'none');
           return (
             <>
               <Totals view={view} />
               <PartialWarning coverage={view} />
               <AppTable label={title} apps={affected} />
               {view.nextCursor &&
-                affected.length < view.total - view.counts.unaffected && (
+                affected.length < view.total - (unaffected?.count ?? 0) && (
                   <TextButton
                     disabled={answer.isLoading}
                     onClick={() =>
