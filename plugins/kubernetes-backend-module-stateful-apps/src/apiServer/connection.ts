@@ -4,10 +4,10 @@ import {
   ClusterDetails,
   KubernetesCredential,
 } from '@backstage/plugin-kubernetes-node';
-import { parseCredential } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { access, readFile } from 'node:fs/promises';
 import { authProviderOf } from '../config/clusterSettings';
+import { readPem } from '../config/readPem';
 
 /** An API server's address, with the credential and TLS options for it. */
 export interface Connection {
@@ -69,12 +69,17 @@ export async function connectionTo(
   };
 }
 
+/** Parsing a bundle takes too long to repeat for each request. */
+const decodedCas = new Map<string, string>();
+
 /** Unusable data must not become `undefined`, which would trust the public CAs. */
 function decodeCaData(caData: string): string {
-  return (
-    parseCredential('ca', caData).text ??
-    Buffer.from(caData, 'base64').toString('utf8')
-  );
+  const ca =
+    decodedCas.get(caData) ??
+    readPem('CERTIFICATE', Buffer.from(caData)) ??
+    Buffer.from(caData, 'base64').toString('utf8');
+  decodedCas.set(caData, ca);
+  return ca;
 }
 
 async function isReadable(file: string): Promise<boolean> {

@@ -2,12 +2,11 @@ import { Config } from '@backstage/config';
 import { toError } from '@backstage/errors';
 import {
   isCredentialContent,
-  parseCredential,
+  parseToken,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { isUtf8 } from 'node:buffer';
-import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { readPem } from './readPem';
 
 /** A token, certificate or key that is configured inline or as a file. */
 export interface TextSetting {
@@ -47,39 +46,37 @@ export function readTokenSetting(
   return readTextSetting(config, 'serviceAccountToken', at);
 }
 
-/** The text as it was meant; a file is read each time. Throws `unreadable`, without the value. */
+/** The token or PEM text; a file is read each time. Throws `unreadable`, without the value. */
 export async function resolveTextSetting(
   setting: TextSetting,
 ): Promise<string> {
   const { at, key } = setting;
-  const typed = setting.text?.trim() || (await readSettingFile(setting));
-  if (!key) return typed;
-  const { text, mistake } = parseCredential(key, typed);
-  if (text && isIntact(key, text)) return text;
-  const subject = setting.text ? key : `The content of ${key}File`;
-  const problem = text
-    ? 'is damaged or encrypted. Set a whole, unencrypted PEM text.'
-    : mistake;
-  throw new GatewayError('unreadable', `${subject} of ${at} ${problem}`);
-}
-
-/** TLS would silently ignore a damaged CA. */
-function isIntact(key: string, text: string): boolean {
-  try {
-    if (key === 'key') createPrivateKey(text);
-    if (key === 'ca' || key === 'cert')
-      text.split(/^(?=-----BEGIN)/m).map(it => new X509Certificate(it));
-    return true;
-  } catch {
-    return false;
+  const inline = setting.text?.trim();
+  const content = inline ? Buffer.from(inline) : await readSettingFile(setting);
+  const text = content.toString().trim();
+  if (!key) return text;
+  const refuse = (problem?: string): never => {
+    const subject = inline ? key : `The content of ${key}File`;
+    throw new GatewayError('unreadable', `${subject} of ${at} ${problem}`);
+  };
+  if (/token$/i.test(key)) {
+    const token = parseToken(key, text);
+    return token.text ?? refuse(token.mistake);
   }
+  const type = key === 'key' ? 'PRIVATE KEY' : 'CERTIFICATE';
+  return (
+    readPem(type, content) ??
+    refuse(
+      `is damaged, encrypted or no ${type.toLowerCase()}. Set the whole, unencrypted PEM text from "-----BEGIN" to "-----END".`,
+    )
+  );
 }
 
 async function readSettingFile({
   at,
   key,
   file = '',
-}: TextSetting): Promise<string> {
+}: TextSetting): Promise<Buffer> {
   let content: Buffer;
   try {
     content = await readFile(file);
@@ -97,9 +94,7 @@ async function readSettingFile({
       { cause: error },
     );
   }
-  const isDer = (key === 'ca' || key === 'cert') && !isUtf8(content);
-  const text = content.toString(isDer ? 'base64' : 'utf8').trim();
-  if (text) return text;
+  if (content.toString().trim()) return content;
   throw new GatewayError(
     'unreadable',
     `The file ${file} configured in ${at} is empty.`,

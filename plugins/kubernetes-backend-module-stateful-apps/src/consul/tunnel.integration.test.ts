@@ -226,7 +226,7 @@ describe('members that require a token or certificate', () => {
   );
 
   it.each([
-    ['spoilt', /^ca of .*spoilt'\] has no complete certificate/],
+    ['spoilt', /^ca of .*spoilt'\] is damaged, .* no certificate/],
     ['misplaced', /^tokenFile of .* must be a path/],
   ])('get no request if a setting is unusable (%s)', async (app, pattern) => {
     const { message } = await failure(app);

@@ -3,7 +3,7 @@ import { CONFIG_KEYS, ConfigKeys } from './configKeys';
 import {
   isCredentialContent,
   isCredentialKey,
-  parseCredential,
+  parseToken,
 } from './credentialText';
 import { parseDefaultMetadata } from './defaultMetadata';
 import { namespaceEntryType, parseNamespaceList } from './namespaces';
@@ -40,7 +40,7 @@ interface Location extends Omit<ConfigProblem, 'message'> {
 type Entries = Record<string, unknown>;
 
 /**
- * Finds unknown keys, unknown clusters, invalid namespaces, and mistyped tokens and certificates.
+ * Finds unknown keys, unknown clusters, invalid namespaces, and mistyped tokens.
  *
  * @param config - The whole app config, because `statefulApps` itself may be misspelt.
  * @param clusters - The names that the Kubernetes plugin has. If absent, names are not checked.
@@ -273,11 +273,15 @@ function* checkCredential(
       at,
       `${at.path} is the name of a variable, not its value. Write it as \${NAME} in app-config.yaml.`,
     );
-  } else if (!key.endsWith('File')) {
-    const { text: usable, mistake } = parseCredential(key, text);
+  } else if (/token$/i.test(key)) {
+    const { text: usable, mistake } = parseToken(key, text);
     if (!mistake) return;
     const found = problem(at, `${at.path} ${mistake}`);
     yield usable ? { ...found, isWarning: true } : found;
+  } else if (!key.endsWith('File')) {
+    // The gateway parses certificates and keys, which requires Node.js.
+    if (/^[./~]/.test(text))
+      yield problem(at, `${at.path} is a path. A path belongs in ${key}File.`);
   } else if (isCredentialContent(text)) {
     const inline = key.slice(0, -'File'.length);
     yield problem(
@@ -307,7 +311,7 @@ function* checkKubernetesPlugin(settings: unknown): Iterable<ConfigProblem> {
       });
       if (typeof token === 'string') {
         const at = locate('serviceAccountToken');
-        const { text, mistake } = parseCredential('serviceAccountToken', token);
+        const { text, mistake } = parseToken('serviceAccountToken', token);
         if (mistake) {
           const found = problem(at, `${at.path} ${mistake}`);
           yield text ? { ...found, isWarning: true } : found;

@@ -1,5 +1,5 @@
 import { findConfigProblems } from './configProblems';
-import { parseCredential } from './credentialText';
+import { parseToken } from './credentialText';
 
 const JWT = `eyJhbGciOiJSUzI1NiJ9.${'canary'.repeat(20)}.c2lnbmF0dXJl`;
 const UUID = '5f2b3c44-0000-4000-8000-0123456789ab';
@@ -27,7 +27,7 @@ describe('tokens', () => {
     btoa(JWT),
     wrap(btoa(`${JWT}\n`)),
   ])('corrects and reports a copied token (%#)', typed => {
-    expect(parseCredential('serviceAccountToken', typed).text).toBe(JWT);
+    expect(parseToken('serviceAccountToken', typed).text).toBe(JWT);
     const [problem] = problemsOf({ probe: { serviceAccountToken: typed } });
     expect(problem.isWarning).toBe(true);
     expect(problem.message).toContain('set only the token itself');
@@ -38,13 +38,13 @@ describe('tokens', () => {
   it.each([JWT, UUID, 'any text', '/3q2+7w=', 'sha256~abc', btoa(UUID)])(
     'leaves %s alone',
     token =>
-      expect(parseCredential('token', ` ${token}\n`)).toEqual({ text: token }),
+      expect(parseToken('token', ` ${token}\n`)).toEqual({ text: token }),
   );
 
   it.each([`${JWT} # prod`, `${JWT};`, `token: ${JWT}`, `“${JWT}”`])(
     'refuses other text around the token of a ServiceAccount (%#)',
     typed =>
-      expect(parseCredential('serviceAccountToken', typed)).toEqual({
+      expect(parseToken('serviceAccountToken', typed)).toEqual({
         mistake: expect.stringContaining('Set only the token'),
       }),
   );
@@ -74,37 +74,12 @@ describe('tokens', () => {
 });
 
 describe('certificates and keys', () => {
-  it.each([
-    pem(),
-    pem().replaceAll('\n', '\r\n'),
-    pem().replaceAll('\n', ' '),
-    pem().replaceAll('\n', ''),
-    pem().replaceAll('\n', '\\n'),
-    pem().replace(/^/gm, '    '),
-    `subject=CN = Consul-CA\n${pem()}`,
-    btoa(pem()),
-    wrap(btoa(pem())),
-    BODY,
-  ])('reads a CA in any usual form (%#)', typed => {
-    expect(parseCredential('ca', typed)).toEqual({ text: pem() });
-    expect(problemsOf({ consul: [{ ca: typed }] })).toEqual([]);
-  });
-
-  it('keeps a bundle, and takes a key from a combined file', () => {
-    const key = pem('EC PRIVATE KEY');
-    const combined = [pem(), key, pem()].join(' ');
-    expect(parseCredential('ca', combined).text).toBe(`${pem()}\n${pem()}`);
-    expect(parseCredential('key', combined).text).toBe(key);
+  it.each([pem(), btoa(pem()), BODY])('accepts a CA (%#)', ca => {
+    expect(problemsOf({ consul: [{ ca }] })).toEqual([]);
   });
 
   it.each([
-    [{ ca: '/etc/consul/ca.crt' }, /\.ca has no .*path belongs in caFile/],
-    [{ ca: `${pem()}\n${pem().slice(0, 128)}` }, /no complete certificate/],
-    [{ ca: pem('PRIVATE KEY') }, /no complete certificate/],
-    [
-      { clientCertificate: { key: pem() } },
-      /\.key has no complete private key/,
-    ],
+    [{ ca: '/etc/consul/ca.crt' }, /\.ca is a path.*belongs in caFile/],
     [{ caFile: pem() }, /caFile must be a path.*set ca instead/],
     [{ tokenFile: UUID }, /tokenFile must be a path.*set token instead/],
   ])('names the setting of an unusable value (%#)', (entry, message) => {

@@ -1,4 +1,4 @@
-/** A token, certificate or key as it was meant. Messages never contain the value. */
+/** A token as it was meant. Messages never contain the value. */
 export interface CredentialText {
   /** Absent if the value cannot be used. */
   text?: string;
@@ -23,7 +23,14 @@ function fromBase64(text: string): string {
   }
 }
 
-function parseToken(key: string, typed: string): CredentialText {
+/**
+ * Reads a token in the forms that result from copying it. A refusal would stop
+ * the watch of a cluster, and with it the backups, so they only get a warning.
+ *
+ * @internal
+ */
+export function parseToken(key: string, value: string): CredentialText {
+  const typed = value.trim();
   const token = unquote(typed).replace(/^(authorization:\s*)?bearer\s+/i, '');
   const text =
     [unwrap(token), fromBase64(token).trim()].find(it => JWT.test(it)) ??
@@ -41,44 +48,9 @@ function parseToken(key: string, typed: string): CredentialText {
   return { text, mistake };
 }
 
-const pemBlock = (label: string, body: string): string =>
-  [
-    `-----BEGIN ${label}-----`,
-    ...(unwrap(body).match(/.{1,64}/g) ?? []),
-    `-----END ${label}-----`,
-  ].join('\n');
-
-/** Restores the lines of PEM. The gateway checks the content, with Node.js. */
-function parsePem(key: string, typed: string): CredentialText {
-  const wanted = key === 'key' ? 'PRIVATE KEY' : 'CERTIFICATE';
-  // The base64 of a DER certificate starts with MI.
-  const isDer = key !== 'key' && /^MI[\w\s+/=]+$/.test(typed);
-  const source = isDer ? pemBlock(wanted, typed) : fromBase64(typed) || typed;
-  const blocks = [
-    ...source.matchAll(/-----BEGIN ([A-Z\d ]{1,40})-----([^-]*)(-----END)?/g),
-  ].filter(([, label]) => label.endsWith(wanted));
-  if (blocks.length > 0 && blocks.every(([, , , end]) => end)) {
-    return { text: blocks.map(it => pemBlock(it[1], it[2])).join('\n') };
-  }
-  return {
-    mistake: `has no complete ${wanted.toLowerCase()}. Set the PEM text from "-----BEGIN" to "-----END", or its base64 encoding. A path belongs in ${key}File.`,
-  };
-}
-
 /** Whether a config key holds a token, a certificate or a private key. */
 export const isCredentialKey = (key: string): boolean =>
   /^(ca|cert|key|token|\w+Token)$/.test(key);
-
-/**
- * Reads the value of a token, `ca`, `cert` or `key` setting in the spellings
- * that result from copying it.
- *
- * @internal
- */
-export function parseCredential(key: string, value: string): CredentialText {
-  const parse = /token$/i.test(key) ? parseToken : parsePem;
-  return parse(key, value.trim());
-}
 
 /** Whether a setting that names a file has the file's content instead. @internal */
 export function isCredentialContent(value: string): boolean {
