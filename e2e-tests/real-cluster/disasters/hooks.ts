@@ -128,6 +128,10 @@ export async function namespaceDeletedInSwap(app: OwnedApp): Promise<void> {
       3,
     );
     await app.run.kubectl.script(/`(kubectl .*)`/.exec(why)![1]);
+    // Kubernetes would check again after half of the pods' grace period, unless the namespace changes.
+    await app
+      .kubectl('annotate', 'namespace', namespace, 'check=now')
+      .catch(String);
     await app.kubectl(
       'wait',
       `namespace/${namespace}`,

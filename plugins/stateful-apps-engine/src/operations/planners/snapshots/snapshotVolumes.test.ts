@@ -111,7 +111,11 @@ describe('a long list of snapshots', () => {
       items.push({ ...newer, name: `s${i}`, [key]: `run-${i}` });
     const view = assessApp(app, 1);
     expect(view.snapshots.omitted).toBe(omitted);
-    expect(offerVolumeOperations(view).slice(-2)).toEqual([
+    expect(
+      offerVolumeOperations(view).filter(
+        it => it.snapshot === 'first' && !('ordinal' in it),
+      ),
+    ).toEqual([
       { repair: 'restore-volumes', snapshot: 'first' },
       { repair: 'delete-snapshot', snapshot: 'first' },
     ]);
