@@ -2,7 +2,10 @@ import { CLAIMS, MIDWAY, startMidway } from './__testUtils__/midway';
 
 jest.setTimeout(300_000);
 
-describe('a run that 0.5.0 stored midway', () => {
+describe.each([
+  ['0.5.0', 4],
+  ['0.10.0', 7],
+])('a run that %s stored midway', (_, format) => {
   let stage;
 
   afterEach(() => stage.stop());
@@ -13,7 +16,7 @@ describe('a run that 0.5.0 stored midway', () => {
     (await stage.ask('consul-1', '/v1/kv/before?raw')).text;
 
   async function finish(name: keyof typeof MIDWAY) {
-    const started = await startMidway(name);
+    const started = await startMidway(name, format);
     stage = started.stage;
     const [stored] = started.recording.tables.repairs;
     expect(stored.state).toBe('running');

@@ -134,13 +134,13 @@ async function replay(stage: BackupDriver, name: Name, { written, replaced }) {
   if (name === 'upgrade') await replaceFollowers(stage, replaced);
 }
 
-/** Starts the current backend on `format-4-<name>.json`, and on the cluster of that moment. */
-export async function startMidway(name: Name) {
+/** Starts the current backend on `format-<format>-<name>.json`, and on the cluster of that moment. */
+export async function startMidway(name: Name, format: number) {
   let recording;
   const stage = await startBeforeRun(name, {
     async seed(driver) {
       const read = async () =>
-        readSnapshot(`4-${name}`, await drawnIdentifiers(driver, name));
+        readSnapshot(`${format}-${name}`, await drawnIdentifiers(driver, name));
       recording = await read();
       await replay(driver, name, recording);
       const leftMs = Date.parse(recording.at) - driver.now();

@@ -1,4 +1,4 @@
-// Writes format-4-<run>.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-7-<run>.json. Runs on the released code: see ../__fixtures__/README.md.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -102,7 +102,7 @@ it.each(Object.keys(MIDWAY))('records %s', async name => {
     }),
   ).toMatchObject({ state: 'running' });
   writeFileSync(
-    join(__dirname, `../__fixtures__/format-4-${name}.json`),
+    join(__dirname, `../__fixtures__/format-7-${name}.json`),
     `${JSON.stringify(await stage.until(() => recording, 400_000))}\n`,
   );
   await stage.stop();
