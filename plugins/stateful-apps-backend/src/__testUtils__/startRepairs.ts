@@ -58,6 +58,7 @@ export async function startRepairs(options: {
   const repairer = new DefaultRepairService({
     apps: new AppLookup({ store, clusters, inputs }),
     clusters,
+    facts: { addTo: async known => known },
     viewers: new ViewerTracker(clock),
     journal,
     backups,
