@@ -1,3 +1,4 @@
+import { caveatsOfRun } from '@stateful-apps/backstage-plugin-common/internal';
 import { createHash } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -76,6 +77,8 @@ describe.each([2, 3, 4, 5, 6, 7])('a backend on format %d', format => {
     expect(JSON.stringify(diff.body)).toContain('app/kept');
     const run = await stage.repair({ repair: 'restore', backup: backupId });
     expect(run.state).toBe('done');
+    expect(run.plan).not.toHaveProperty('codes');
+    expect(caveatsOfRun(run)[0]).toMatch(/^The restore replaced all data/);
     const { text } = await stage.ask(`${stage.set}-0`, '/v1/kv/app/kept?raw');
     expect(text).toBe('released');
   });
