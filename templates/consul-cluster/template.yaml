@@ -348,6 +348,14 @@ spec:
             imagePullSecret: { ui:widget: hidden }
             podSecurity: { ui:widget: hidden }
             delivery: { ui:widget: hidden }
+            repository:
+              title: Repository for catalog-info.yaml
+              type: string
+              ui:widget: hidden
+            pullRequest:
+              title: Repository for the pull request
+              type: string
+              ui:widget: hidden
   steps:
     - id: create
       name: Create the Consul cluster

@@ -61,7 +61,15 @@ spec:
           type: object
           ui:field: IdentityPagesPicker
           properties:
-            source: { title: Pages, type: string }
+            source:
+              title: Pages
+              type: string
+              enum: [generated, inline, git]
+              enumNames: [Generated, Inline HTML, From a Git repository]
+            pages:
+              title: HTML by replica
+              type: object
+              ui:backstage: { review: { explode: false } }
             repository: { title: Repository of the pages, type: string }
             ref: { title: 'Branch, tag or commit', type: string }
         allSettings:
@@ -289,6 +297,14 @@ spec:
             imagePullSecret: { ui:widget: hidden }
             podSecurity: { ui:widget: hidden }
             delivery: { ui:widget: hidden }
+            repository:
+              title: Repository for catalog-info.yaml
+              type: string
+              ui:widget: hidden
+            pullRequest:
+              title: Repository for the pull request
+              type: string
+              ui:widget: hidden
             overwritePages: { ui:widget: hidden }
   steps:
     - id: create

@@ -159,7 +159,7 @@ async function startBackups(
       repository,
       taker: runner,
       readLive: (...parameters) => parts.snapshots.read(...parameters),
-      resolveBackup: (...parameters) => access.resolve(...parameters),
+      resolveBackup: (...parameters) => access.resolveToRestore(...parameters),
     },
     storage,
     strategy: new ConsulStrategy({ ...parts, runner, status }),

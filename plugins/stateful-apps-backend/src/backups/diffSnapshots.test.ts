@@ -17,6 +17,14 @@ const BACKUP = { 'a/gone': null, 'a/same': '1', b: 'old' };
 const LIVE = { 'a/new': 'n', 'a/same': '1', b: 'x'.repeat(5000), c: '' };
 
 describe('diffSnapshots', () => {
+  it("does not add a repair's marker, which the restore deletes", async () => {
+    const copy = { a: '1', 'stateful-apps/restored': 'run' };
+    expect(await diff(copy, { a: '1' })).toMatchObject({
+      items: [],
+      totals: { added: 0, unchanged: 1 },
+    });
+  });
+
   it('lists names without values by default', async () => {
     const result = await diff(BACKUP, LIVE);
     expect(result.items).toEqual([

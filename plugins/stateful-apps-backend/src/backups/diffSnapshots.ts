@@ -2,6 +2,9 @@ import { BackupDiff, KeyChange } from '@stateful-apps/backstage-plugin-common';
 import { compareState, diffKeys } from '@stateful-apps/engine/backups';
 import { digestSnapshot } from './snapshot/contents';
 
+/** A quorum repair writes this key into its copy of the data, which can be uploaded as a backup. A restore deletes it. */
+export const RESTORED_KEY = 'stateful-apps/restored';
+
 const MAX_ITEMS = 1000;
 const MAX_VALUE_BYTES = 4096;
 
@@ -23,6 +26,7 @@ export async function diffSnapshots(
   const { prefix, keys } = options;
   const selection = prefix || keys ? { prefix, keys } : undefined;
   const backup = await digestSnapshot(snapshots.backup(), selection);
+  backup.records.keys.delete(RESTORED_KEY);
 
   // Snapshots are sorted by key, so only the first differences can be listed.
   const liveValues = new Map<string, Excerpt>();

@@ -172,6 +172,32 @@ describe('backup permissions', () => {
     expect((await stage.api(`/backups/${theirs}/diff`)).status).toBe(200);
   });
 
+  it("asks to confirm another app's backup only if its owner differs", async () => {
+    const { backupId } = await stage.backUp('consul-persistent');
+    const path = `/repair-plan?repair=restore&backup=${backupId}`;
+    const lossOf = () =>
+      stage.until(async () => (await stage.api(path)).body.loss);
+    const link = (entity: string) =>
+      stage.world.store.update('statefulsets', 'course', 'consul', draft => {
+        const { labels, annotations } = draft.metadata;
+        labels!['stateful-apps.io/entity'] = `component.default.${entity}`;
+        annotations!['stateful-apps.io/entity'] = `component:default/${entity}`;
+      });
+    expect((await lossOf()).isForeignBackup).toBe(true);
+
+    link('consul-persistent');
+    await stage.until(async () => !(await lossOf()).isForeignBackup, 90_000);
+    expect((await lossOf()).sentence).toContain(
+      'another app: course/consul-persistent on practice.',
+    );
+    stage.policy = it => (it === DOWNLOAD ? DENY : ALLOW);
+    expect((await stage.api(path)).status).toBe(404);
+
+    stage.policy = () => ALLOW;
+    link('consul');
+    await stage.until(async () => (await lossOf()).isForeignBackup, 90_000);
+  });
+
   it('gives a recreated StatefulSet the backups of its own owner only', async () => {
     const deleted = await recreate('consul');
     expect(deleted.body.items).toMatchObject([{ id, isForeign: true }]);

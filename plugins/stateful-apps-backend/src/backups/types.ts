@@ -88,6 +88,9 @@ export interface BackupRepository {
     options?: { signal?: AbortSignal },
   ): Promise<SnapshotSummary>;
 
+  /** Whether the last `read` found the file cut or altered. */
+  isDamaged(backup: BackupManifest): Promise<boolean>;
+
   /** Applies the retention policy to this installation's own backups, and spares those in `keep`. */
   prune(app: AppRef, options?: { keep?: string[] }): Promise<void>;
 }
@@ -107,6 +110,12 @@ export interface BackupTaker {
     },
   ): Promise<BackupManifest>;
 }
+
+/** A backup with the facts that `planRestore` needs. */
+export type BackupToRestore = BackupView & {
+  hasSameOwners?: boolean;
+  isDamaged?: boolean;
+};
 
 /** What a restore needs of backups. */
 export interface RestoreSource {
@@ -128,5 +137,5 @@ export interface RestoreSource {
     ref: AppRef,
     id: string,
     credentials: BackstageCredentials,
-  ): Promise<BackupView>;
+  ): Promise<BackupToRestore>;
 }

@@ -45,6 +45,7 @@ async function remove(choices = {}) {
   });
   expect(body.outcome).toBe('done');
   await stage.pass(60_000);
+  return body;
 }
 
 async function removeWithKubectl() {
@@ -136,7 +137,8 @@ describe('a new app', () => {
     ).toMatchObject(NOT_PRUNED);
     await create(sites());
     expect(shape()).toEqual(before);
-    await remove();
+    // The kept PVCs need no command for Argo CD.
+    expect((await remove()).followUp).toBeUndefined();
     await create(sites({ overwritePages: true }));
     expect(shape()).toEqual(before);
   });
@@ -156,7 +158,7 @@ describe('a new app', () => {
       draft.metadata.annotations[ANNOTATION_BACKUP_SCHEDULE] = '1h';
     });
     const { template } = shape();
-    await remove();
+    expect((await remove()).followUp).toBeUndefined();
     expect(await refusals(kv({ image: '1.21.5' }))).toMatch(/downgrade/i);
     await create(kv());
     expect([shape().template, schedule()]).toEqual([template, '1h']);

@@ -7,7 +7,6 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
-  BackupView,
   RepairApproval,
   RepairBackupsView,
   RepairPlan,
@@ -39,7 +38,7 @@ import {
 import { assessWithClock } from '@stateful-apps/engine/status';
 import { randomUUID } from 'node:crypto';
 import { callerOf } from '../auth/callers';
-import { RestoreSource } from '../backups/types';
+import { BackupToRestore, RestoreSource } from '../backups/types';
 import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
@@ -318,7 +317,7 @@ export class DefaultRepairService implements RepairService {
   async #planRestore(
     inputs: AppInputs,
     request: RestoreRequest,
-    backup: BackupView,
+    backup: BackupToRestore,
     { hidesNames }: RepairCall,
   ): Promise<RepairPlan | undefined> {
     const { repairGateway: gateway, journal } = this.options;
@@ -339,7 +338,7 @@ export class DefaultRepairService implements RepairService {
     ref: AppRef,
     { backup }: RestoreRequest,
     { credentials }: RepairCall,
-  ): Promise<BackupView> {
+  ): Promise<BackupToRestore> {
     if (!this.options.restoreSource) {
       throw new NotAllowedError(
         'Backups are disabled, so there is nothing to restore. Set `statefulApps.backups.enabled` and `permission.enabled` to `true`.',

@@ -2,9 +2,7 @@ import { AppRef, BackupManifest, stringifyAppRef } from '../common';
 
 /**
  * Whether a backup belongs to another app, or to an earlier StatefulSet with
- * another owner. Every present owner must have been an owner then: otherwise
- * anyone could recreate the name and list the former owner beside themselves.
- * An app without owners has no earlier backups of its own.
+ * another owner.
  *
  * @internal
  */
@@ -27,9 +25,22 @@ export function isForeignBackup(
   if (isRenamed) return false;
   if (stringifyAppRef(backup.app) !== stringifyAppRef(app.ref)) return true;
   if (backup.setUid === app.setUid) return false;
+  return !isOfOwners(backup, app.owners);
+}
+
+/**
+ * Whether each of an app's owners owned the backup's source. One would not do:
+ * anyone could list the former owner beside themselves. False without owners.
+ *
+ * @internal
+ */
+export function isOfOwners(
+  backup: Pick<BackupManifest, 'owners'>,
+  owners: readonly string[],
+): boolean {
   const former = backup.owners.map(owner => owner.toLowerCase());
   return (
-    app.owners.length === 0 ||
-    app.owners.some(owner => !former.includes(owner.toLowerCase()))
+    owners.length > 0 &&
+    owners.every(owner => former.includes(owner.toLowerCase()))
   );
 }

@@ -173,6 +173,11 @@ export class DefaultBackupRepository implements BackupRepository {
     return inspectSnapshot(this.read(backup, options));
   }
 
+  async isDamaged({ app, id }: BackupManifest): Promise<boolean> {
+    const damaged = await this.#options.index.list(app, 'damaged');
+    return damaged.some(it => it.id === id);
+  }
+
   async prune(
     app: AppRef,
     { keep = [] }: { keep?: string[] } = {},

@@ -13,12 +13,12 @@ import {
   appUidOf,
   formatAppName,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { isForeignBackup } from '@stateful-apps/engine/backups';
+import { isForeignBackup, isOfOwners } from '@stateful-apps/engine/backups';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { AppOwners } from '../../auth/owners';
 import { AppRecord, AppStore } from '../../status/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
-import { BackupRepository } from '../types';
+import { BackupRepository, BackupToRestore } from '../types';
 
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
 
@@ -94,6 +94,22 @@ export class BackupAccess {
     throw new NotFoundError(
       `Backup ${id} was not found for ${formatAppName(ref)}. Retention may have deleted it. A backup of another app or owner requires the permission ${DOWNLOAD.name} on its source.`,
     );
+  }
+
+  async resolveToRestore(
+    ref: AppRef,
+    id: string,
+    credentials: BackstageCredentials,
+  ): Promise<BackupToRestore> {
+    const { store, repository } = this.options;
+    const backup = await this.resolve(ref, id, credentials);
+    return {
+      ...backup,
+      hasSameOwners:
+        backup.isForeign &&
+        isOfOwners(backup, await this.ownersOf(store.get(ref))),
+      isDamaged: await repository.isDamaged(backup),
+    };
   }
 
   async #reachable(

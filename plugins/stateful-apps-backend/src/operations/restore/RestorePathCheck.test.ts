@@ -23,6 +23,9 @@ async function planner(facts, request = {}, read = streamOf) {
     check.addTo(planRestore(inputs, request, backup), inputs, backup);
 }
 
+const INTACT = expect.stringContaining('file is intact');
+const PATH = expect.stringContaining('disk space');
+
 const planWith = async (facts, request?) => (await planner(facts, request))();
 
 it.each([
@@ -42,7 +45,7 @@ it.each([{ isConfigured: true }, { isConfigured: false, accessorId: 'saved' }])(
   'accepts the token %j',
   async token => {
     const { refusedBy, notChecked } = await planWith({ token });
-    expect([refusedBy, notChecked]).toEqual([undefined, undefined]);
+    expect([refusedBy, notChecked]).toEqual([undefined, [INTACT]]);
   },
 );
 
@@ -57,7 +60,7 @@ it('keeps reading a slow backup, for the next plan', async () => {
   });
   const token = { isConfigured: false, accessorId: 'new' };
   const plan = await planner({ token }, {}, read);
-  expect((await plan()).notChecked).toHaveLength(1);
+  expect((await plan()).notChecked).toEqual([INTACT, PATH]);
   arrive();
   expect((await plan()).refusedBy).toBe('CanRestore');
   expect(read).toHaveBeenCalledTimes(1);
@@ -66,5 +69,5 @@ it('keeps reading a slow backup, for the next plan', async () => {
 it('lists a silent server as not checked', async () => {
   const plan = await planWith(new GatewayError('timeout', 'No response.'));
   expect(plan.refusedBy).toBeUndefined();
-  expect(plan.notChecked).toHaveLength(1);
+  expect(plan.notChecked).toEqual([INTACT, PATH]);
 });

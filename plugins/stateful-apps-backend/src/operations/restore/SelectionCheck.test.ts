@@ -9,6 +9,8 @@ import { SelectionCheck } from './SelectionCheck';
 
 const inputs = loadFixture('consul-healthy');
 const backup = { id: 'b', createdAt: inputs.now, consul: {} };
+const INTACT = expect.stringContaining('file is intact');
+const MATCH = expect.stringContaining('any key matches');
 
 async function* snapshotOf(keys: string[]) {
   yield* streamOf(await buildSnapshot(keys.map(key => keyRecord(key, 'x'))));
@@ -44,7 +46,7 @@ it.each([
 ])('accepts %j, with %i snapshots of Consul', async (selection, snapshots) => {
   const { plan, readLive } = rig();
   const { refusedBy, notChecked } = await plan(selection);
-  expect([refusedBy, notChecked]).toEqual([undefined, undefined]);
+  expect([refusedBy, notChecked]).toEqual([undefined, [INTACT]]);
   expect(readLive).toHaveBeenCalledTimes(snapshots);
 });
 
@@ -55,7 +57,7 @@ it('leaves the check to the run if the live keys cannot be read', async () => {
   });
   const { refusedBy, notChecked } = await plan({ prefix: 'none/' });
   expect(refusedBy).toBeUndefined();
-  expect(notChecked).toHaveLength(1);
+  expect(notChecked).toEqual([INTACT, MATCH]);
 });
 
 it('reuses a result for ten times as long as it took', async () => {
@@ -87,7 +89,7 @@ it('does not wait for slow snapshots, and reads two at most', async () => {
   const plans = ['x', 'x', 'y', 'z'].map(prefix => plan({ prefix }));
   for (const limit of limits) limit.abort();
   for (const { notChecked } of await Promise.all(plans))
-    expect(notChecked).toHaveLength(1);
+    expect(notChecked).toEqual([INTACT, MATCH]);
   const later = ['x', 'y'].map(prefix => plan({ prefix }));
   arrive();
   for (const { refusedBy } of await Promise.all(later))

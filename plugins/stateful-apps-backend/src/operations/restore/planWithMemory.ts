@@ -15,6 +15,7 @@ import {
   withMemoryCheck,
 } from '@stateful-apps/engine/operations';
 import { isDeepStrictEqual } from 'node:util';
+import { BackupToRestore } from '../../backups/types';
 import { readMemory } from '../actions/requireMemory';
 import { currentServers } from '../actions/servers';
 import { RepairJournal } from '../journal/RepairJournal';
@@ -34,7 +35,7 @@ export async function planWithMemory(
   },
   inputs: AppInputs,
   request: RestoreRequest,
-  backup: BackupView,
+  backup: BackupToRestore,
 ): Promise<RepairPlan | undefined> {
   const plan = planRestore(inputs, request, backup);
   if (!plan || plan.refusedBy) return plan;

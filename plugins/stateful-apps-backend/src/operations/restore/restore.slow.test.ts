@@ -191,6 +191,12 @@ describe('restoring a backup', () => {
     expect(run).toMatchObject({ state: 'stopped', isBackupRefused: true });
     expect(loads).toBe(0);
     expect(await read('altered')).toEqual({ altered: 'still here' });
+
+    const { body } = await stage.api(
+      `/repair-plan?repair=restore&backup=${backup}`,
+    );
+    expect(body).toMatchObject({ refusedBy: 'Applies', steps: [] });
+    expect(body.guards[0].sentence).toMatch(/^The backup is damaged/);
   });
 
   it("shows Consul's reason if Consul refuses the snapshot", async () => {

@@ -2,6 +2,7 @@ import { InputError } from '@backstage/errors';
 import { KeySelection } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { compareRestored } from '@stateful-apps/engine/backups';
+import { RESTORED_KEY } from '../../backups/diffSnapshots';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import {
   digestLive,
@@ -16,9 +17,6 @@ import { writeKeys } from '../actions/writeKeys';
 import { LockLostError } from '../journal/RepairJournal';
 import { planKeys } from './checkKeys';
 import { noteWithNames } from './report';
-
-/** A quorum repair writes this key into its copy of the data, which can be uploaded as a backup. */
-const RESTORED_KEY = 'stateful-apps/restored';
 
 /** Compares a new snapshot of the cluster with the backup. */
 export const verifyRestore: ActionHandler<'verify-restore'> = async (

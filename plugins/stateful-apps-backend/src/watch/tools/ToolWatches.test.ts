@@ -287,6 +287,22 @@ it('alerts about a failing tool beside a working one, and about its recovery', a
   expect((await alert('failing'))?.notice?.title).toMatch(/no longer fails/);
 });
 
+it('counts the Backup that it offers after a loss as the newest copy', async () => {
+  const replacedClaims = CLAIMS.map(name => ({
+    formerUid: rig.app.claim(name)!.uid,
+  }));
+  copied();
+  for (const name of CLAIMS) rig.app.replaceClaim(name);
+  rig.now += HOUR;
+  const { protection } = await rig.view({
+    replacedClaims: replacedClaims.map((it, at) => ({
+      ...it,
+      uid: rig.app.claim(CLAIMS[at])!.uid,
+    })),
+  });
+  expect(protection!.newestAt).toBe(protection!.restores![0].takenAt);
+});
+
 it('names the newest Backup of the lost data, and none of its successor', async () => {
   const { uid: formerUid } = rig.app.claim(CLAIMS[0])!;
   rig.backup('b0', 26);

@@ -66,7 +66,9 @@ it("names a repair's copy only if no backup is newer", () => {
         },
       }),
     );
-  expect(describeWith(JUST_NOW, LONG_AGO)).toContain('newer than every backup');
+  expect(describeWith(JUST_NOW, LONG_AGO)).toMatch(
+    /newer than every backup\. Select "Restore the repair’s copy" on the Stateful tab\. Without that button, download/,
+  );
   expect(describeWith(LONG_AGO, JUST_NOW)).toBe('');
   expect(describeWith('never', LONG_AGO)).toBe('');
 });

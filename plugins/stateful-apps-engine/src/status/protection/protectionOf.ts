@@ -277,11 +277,13 @@ function lastRestoreOf({
  * they copy a mistaken deletion. A manual snapshot only sets `newestAt`.
  */
 export const protectionOf = memoize((context: AssessContext): Protection => {
+  const restores = restoresOfLosses(context, findLosses(context));
   const [newestAt] = [
     context.inputs.backups?.status?.lastAt,
     usableSnapshots(context)[0]?.takenAt,
     context.inputs.cronJob?.job?.succeededAt,
     ...new Set(veleroCopyTimes(context)),
+    ...restores.map(it => it.takenAt),
   ]
     .flatMap(it => it ?? [])
     .sort((a, b) => Date.parse(b) - Date.parse(a));
@@ -290,7 +292,6 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
   const lastRestore = lastRestoreOf(context);
   const { survives, volumes } = currentCopies(context);
   const tools = judged.state === 'no-data' ? [] : toolStatuses(context);
-  const restores = restoresOfLosses(context, findLosses(context));
   return {
     ...judged,
     reason:

@@ -157,7 +157,7 @@ describe('a restore', () => {
     expect(screen.getByText(/^Still required/)).toHaveTextContent('origin');
     const begin = screen.getByRole('button', { name: 'Restore the backup' });
     expect(begin).toBeDisabled();
-    await click(/^I confirm that this backup/);
+    await click(/^I confirm that this backup of an earlier or another app/);
     await user.click(begin);
     await waitFor(() =>
       expect(backend.approvals).toMatchObject([{ acceptsForeignBackup: true }]),

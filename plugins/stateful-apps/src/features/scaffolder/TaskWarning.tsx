@@ -1,6 +1,7 @@
 import { useApiHolder } from '@backstage/core-plugin-api';
 import {
   scaffolderApiRef,
+  TaskStream,
   useTaskEventStream,
 } from '@backstage/plugin-scaffolder-react';
 import Snackbar from '@material-ui/core/Snackbar';
@@ -10,8 +11,7 @@ import { useState } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { FreshStyles } from '../../components/FreshStyles';
 
-function LatestWarning({ taskId }: { taskId: string }) {
-  const { steps, stepLogs, completed } = useTaskEventStream(taskId);
+function LatestWarning({ steps, stepLogs, completed }: TaskStream) {
   const [dismissed, setDismissed] = useState<string>();
   const line = Object.entries(stepLogs)
     .flatMap(([id, lines]) => (steps[id].status === 'processing' ? lines : []))
@@ -36,7 +36,27 @@ function LatestWarning({ taskId }: { taskId: string }) {
   );
 }
 
-/** Shows why a task of this plugin waits, because Backstage's page hides the log until a task fails. */
+/** Backstage lists even the steps whose condition is false, and has no option against that. */
+function HideUnusedSteps({ task, steps }: TaskStream) {
+  const rules = task?.spec.steps.map((it, index) =>
+    it.if !== undefined && steps[it.id]?.status === 'skipped'
+      ? `div:nth-child(${index + 1}):has(> button [data-testid="step-label"]) { display: none }`
+      : '',
+  );
+  return <style>{rules?.join('')}</style>;
+}
+
+function OwnTask({ taskId }: { taskId: string }) {
+  const stream = useTaskEventStream(taskId);
+  return (
+    <>
+      <HideUnusedSteps {...stream} />
+      <LatestWarning {...stream} />
+    </>
+  );
+}
+
+/** Shows why a task of this plugin waits, because Backstage's page hides the log until a task fails. Also hides its unused steps. */
 export function TaskWarning({ taskId }: { taskId: string }) {
   const scaffolder = useApiHolder().get(scaffolderApiRef);
   const { value: task } = useAsync(
@@ -46,5 +66,5 @@ export function TaskWarning({ taskId }: { taskId: string }) {
   const isOwn = task?.spec.steps.some(it =>
     it.action.startsWith('stateful-apps:'),
   );
-  return isOwn ? <LatestWarning taskId={taskId} /> : null;
+  return isOwn ? <OwnTask taskId={taskId} /> : null;
 }

@@ -5,7 +5,7 @@ import {
   loadFixture,
   withSnapshots,
 } from '@stateful-apps/engine/testUtils';
-import { screen, waitFor } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { mockServer } from '../../__testUtils__/mockServer';
@@ -76,6 +76,11 @@ describe('volume operations', () => {
         '?repair=copy-snapshot&snapshot=first&ordinal=1',
       ),
     );
+    await screen.findByLabelText(/^Reason/);
+    const dialog = within(screen.getByRole('dialog'));
+    const name = /^Open first of web-1 as a copy/;
+    expect(dialog.getByRole('heading', { name })).toBeVisible();
+    expect(dialog.getByRole('button', { name })).toBeVisible();
   });
 
   it('shows how to enter a copy and when it expires, and opens its deletion', async () => {

@@ -25,7 +25,7 @@ import { tasksAfterRestore } from '../../judge/chartTasks';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
 import { checkFederation } from './checkFederation';
-import { describeLoss } from './restoreLoss';
+import { Backup, describeLoss } from './restoreLoss';
 import { isPartial, restoreSteps } from './restoreSteps';
 
 /** With these statuses, waiting for a leader would time out or hide newer data. */
@@ -36,6 +36,14 @@ const NO_LEADER_COMING: Partial<Record<FailureMode, string>> = {
     'Too few servers are running to elect a leader. Bring the missing servers back first: they still have their data. If the data of a server is unreadable, copy it, then delete the PVC and the pod of that server. You can then restore, or repair the quorum if another server has data. See dist-packages/docs/backup-restore.md#if-a-server-cannot-read-its-data.',
 };
 
+const DAMAGED: GuardResult = {
+  guard: 'Applies',
+  outcome: 'fail',
+  sentence:
+    'The backup is damaged: its file was cut short or altered. Choose another backup.',
+  evidence: [],
+};
+
 /**
  * Plans the restore of a backup into a Consul cluster. Pure; does not throw.
  *
@@ -44,7 +52,7 @@ const NO_LEADER_COMING: Partial<Record<FailureMode, string>> = {
 export function planRestore(
   inputs: AppInputs,
   request: RestoreRequest,
-  source: NonNullable<RepairPlan['backup']>,
+  source: Backup,
 ): RepairPlan | undefined {
   const subject = createForecastCase(inputs);
   if (!subject.consul) return undefined;
@@ -78,7 +86,7 @@ export function planRestore(
   }));
   const probes = views.map(({ probe }) => probe);
   const guards = [
-    checkTarget(subject),
+    source.isDamaged ? DAMAGED : checkTarget(subject),
     // Single keys are written through the KV API, which every version accepts.
     ...(isPartial(request)
       ? []
@@ -97,8 +105,11 @@ export function planRestore(
   return {
     ...plan,
     why: `The backup was taken at ${describeBackupTime(backup)}, at Raft index ${consul.index}.`,
-    ...describeLoss(request, backup, probes, followUp.length > 0),
+    ...describeLoss(request, source, probes, followUp.length > 0),
     ...(followUp.length > 0 && { followUp }),
+    notChecked: [
+      "Whether the backup's file is intact. The restore verifies that before it changes anything.",
+    ],
     steps: restoreSteps(subject.context, request).filter(
       ({ action }) => action?.type !== 'accept-loss' || !bringsLossBack(backup),
     ),

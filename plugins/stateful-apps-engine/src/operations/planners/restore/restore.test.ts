@@ -192,6 +192,16 @@ describe('planRestore', () => {
       whyNoConsent('consul', plan, { ...approval, acceptsForeignBackup: true }),
     ).toBeUndefined();
   });
+
+  it('only names the source of a foreign backup of the same owners', () => {
+    const source = backup({}, { isForeign: true, hasSameOwners: true });
+    const plan = planRestore(healthy, request, source)!;
+    const approval = { name: 'consul', acceptsLoss: true };
+    expect(whyNoConsent('consul', plan, approval)).toBeUndefined();
+    expect(plan.loss!.sentence).toMatch(/belongs to another app: \S+ on /);
+    // The client agents of another cluster must not be joined.
+    expect(plan.backup!.isForeign).toBe(true);
+  });
 });
 
 describe('nextMove of a restore', () => {

@@ -15,7 +15,13 @@ import {
 import { describeFederation } from './checkFederation';
 import { isPartial } from './restoreSteps';
 
-type Backup = NonNullable<RepairPlan['backup']>;
+/** The backup to restore, with the facts that a plan does not store. */
+export type Backup = NonNullable<RepairPlan['backup']> & {
+  /** Each owner of the app owned its source, so its origin needs no confirmation. */
+  hasSameOwners?: boolean;
+  /** Its file was found to be cut short or altered when it was last read. */
+  isDamaged?: boolean;
+};
 
 /** The loss that a user accepts before a restore. */
 export function describeLoss(
@@ -49,13 +55,13 @@ export function describeLoss(
       `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
     bringsLossBack(backup) && !isPartial(request) && statement('loss-returns'),
     backup.isForeign &&
-      `The backup belongs to another app or owner: ${formatAppName(backup.app)}.`,
+      `The backup belongs to another app${backup.hasSameOwners ? '' : ' or owner'}: ${formatAppName(backup.app)}.`,
     statement(request.safetyBackup === 'skip' ? 'no-undo' : 'undo'),
   ].flatMap(it => (it ? asStatement(it) : []));
   const loss = {
     sentence: losses.map(inPresent).join(' '),
     atLeast: 0,
-    ...(backup.isForeign && { isForeignBackup: true }),
+    ...(backup.isForeign && !backup.hasSameOwners && { isForeignBackup: true }),
   };
   return { loss, codes: { losses } };
 }

@@ -26,7 +26,7 @@ function describeNewerCopy(
     last < saved
       ? 'That is newer than every backup'
       : 'Prefer that copy to an older backup';
-  return `A repair saved the data at ${wholeSeconds(savedAt)}. ${rank}: download it from the repair's report, and upload it as a snapshot.`;
+  return `A repair saved the data at ${wholeSeconds(savedAt)}. ${rank}. Select "Restore the repair’s copy" on the Stateful tab. Without that button, download the copy from the repair's report, and upload it as a snapshot.`;
 }
 
 /** Describes the known backups of the app, except those that Backstage can restore. */
