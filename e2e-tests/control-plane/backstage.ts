@@ -59,7 +59,7 @@ export async function connect(
       ...(await readmeOptions(release ?? checkout, namespaces)),
       ...['--kubeconfig', kubectl.kubeconfig, '--name', CLUSTER],
       ...['--service-account-namespace', home, '--yes'],
-      ...(release ? [] : ['--backup-store', join(directory, 'backups')]),
+      ...['--backup-store', join(directory, 'backups')],
     ],
     { cwd: directory, timeoutMs: 180_000 },
   );

@@ -32,13 +32,11 @@ import {
 } from './upgradeObserved';
 
 const STORY = 'previous-release';
-const STORE_STEP = /copy any backups in .*stateful-apps-backups to persistent/;
 
 /** A Backstage repository whose backend changes its code, and keeps its database and working directory. */
 interface Installation {
   apps: UpgradedApps;
   directory: string;
-  cwd: string;
   previous: string;
   deploy(code: string): Promise<void>;
 }
@@ -103,21 +101,18 @@ async function setUp(apps: UpgradedApps): Promise<string> {
   return (await alertsOf(healthy)).map(it => it.payload.title).join('; ');
 }
 
-/** Runs the first shell block of the newest changelog entry, as `edit` leaves it. */
-async function followChangelog(
-  { apps, directory, cwd }: Installation,
-  edit = (script: string) => script,
-): Promise<string> {
+/** Runs the first shell block of the newest changelog entry. */
+async function followChangelog({
+  apps,
+  directory,
+}: Installation): Promise<string> {
   const { checkout, kubectl } = apps.healthy.run;
   const changelog = await readFile(join(checkout, 'CHANGELOG.md'), 'utf8');
   const [block] = /```sh\n[^`]+```/.exec(changelog.split(/^## /m)[1])!;
-  const script = edit(commandsIn(block))
-    .replaceAll('<working-directory>', cwd)
-    .replaceAll('<store>', join(directory, 'backups'))
-    .replace(
-      'node dist-packages/connect.mjs --context <context>',
-      `${process.execPath} ${join(checkout, 'scripts', 'connect.mjs')} --yes`,
-    );
+  const script = commandsIn(block).replace(
+    'node dist-packages/connect.mjs --context <context>',
+    `${process.execPath} ${join(checkout, 'scripts', 'connect.mjs')} --yes`,
+  );
   return kubectl.script(`cd ${directory}\n${script}`, 180_000);
 }
 
@@ -140,29 +135,18 @@ async function upgradeBlindly(installation: Installation): Promise<string> {
   const { apps, deploy } = installation;
   const { healthy } = apps;
   const alerts = await keepsAll(apps, () => deploy(healthy.run.checkout));
-  assert.equal(alerts.length, 1, JSON.stringify(alerts));
-  assert.match(alerts[0].payload.description!, STORE_STEP);
-  await assert.rejects(healthy.post('backups', {}), STORE_STEP);
-  const failed = await failedChecks(healthy);
-  assert.equal(failed.length, 1, failed.join('\n'));
-  assert.match(failed[0], STORE_STEP);
-  assert.match(await refusalOfNew(healthy), /--app-secrets/);
-  await assert.rejects(
-    followChangelog(installation, script =>
-      script.replace(/^(?!node ).*/gm, '').replace(/--backup-store \S+/, ''),
-    ),
-    /see the upgrade step for statefulApps.backups.store/,
-  );
-  return alerts[0].payload.title;
+  // The owners may get one digest of what the release newly reports.
+  assert(alerts.length <= 1, JSON.stringify(alerts));
+  assert.deepEqual(await failedChecks(healthy), []);
+  await backedUp(healthy);
+  return alerts[0]?.payload.title ?? 'no new alert';
 }
 
 async function upgradeBySteps(installation: Installation): Promise<void> {
-  const { apps, cwd, deploy } = installation;
+  const { apps, deploy } = installation;
   const { healthy } = apps;
   const alerts = await keepsAll(apps, async () => {
     await followChangelog(installation);
-    // A redeployed container starts without the former directory.
-    await rm(join(cwd, 'stateful-apps-backups'), { recursive: true });
     await deploy(healthy.run.checkout);
   });
   assert.deepEqual(alerts, []);
@@ -211,7 +195,7 @@ async function play(installation: Installation): Promise<void> {
   );
   if (!isSetUp) return;
   await healthy.step(
-    'an upgrade without any step loses nothing, and what stops names its step',
+    'an upgrade without any step loses nothing, and backups continue',
     () => upgradeBlindly(installation),
   );
   await healthy.step("the changelog's steps suffice, and repeat no alert", () =>
@@ -269,7 +253,7 @@ export async function previousReleaseUpgraded(given: Run): Promise<void> {
       await kubectl.run(['create', 'namespace', name]);
     await healthy.rules(NO_RULES);
     await connect(kubectl, directory, [namespace], home, previous);
-    await play({ apps, directory, cwd, previous, deploy });
+    await play({ apps, directory, previous, deploy });
   } finally {
     await stopAll();
     // The names of its ClusterRoles do not start with the run's prefix.
