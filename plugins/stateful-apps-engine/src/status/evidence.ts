@@ -1,4 +1,4 @@
-import { Evidence, wholeSeconds } from '../common';
+import { EventFacts, Evidence, wholeSeconds } from '../common';
 
 export const VALUE_LENGTH = 200;
 
@@ -17,4 +17,10 @@ export function evidence(
       text.length > VALUE_LENGTH ? `${text.slice(0, VALUE_LENGTH - 1)}…` : text,
     ...(at && { at: wholeSeconds(at) }),
   };
+}
+
+/** An event's message as one piece of evidence. */
+export function eventEvidence(event: EventFacts): Evidence {
+  const { name, message, lastTimestamp } = event;
+  return evidence(`Event/${name}`, 'message', message, lastTimestamp);
 }

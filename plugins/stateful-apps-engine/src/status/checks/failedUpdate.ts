@@ -1,7 +1,7 @@
 import { Evidence, shellCommand } from '../../common';
 import { AssessContext, IdentitySlot } from '../context';
 import { timeSince } from '../contextQueries';
-import { evidence } from '../evidence';
+import { eventEvidence, evidence } from '../evidence';
 import { operatorStep } from '../nextStep';
 import { adviseRecreation } from '../source/adviseRecreation';
 import { THRESHOLDS } from '../thresholds';
@@ -42,12 +42,7 @@ function findBlocker({
       why: `pod ${name} lacks PVC ${claim}, which the StatefulSet cannot add to a running pod (FailedUpdate)`,
       evidence: [
         event
-          ? evidence(
-              `Event/${event.name}`,
-              'message',
-              event.message,
-              event.lastTimestamp,
-            )
+          ? eventEvidence(event)
           : evidence(`Pod/${name}`, 'spec.volumes', `no PVC ${claim}`),
       ],
     };

@@ -8,7 +8,7 @@ import {
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { isLive, timeSince } from '../../../status/contextQueries';
-import { evidence } from '../../../status/evidence';
+import { eventEvidence, evidence } from '../../../status/evidence';
 import { isReady } from '../../../status/identityState';
 import { getsNewestTemplate } from '../../../status/rollout/replacement';
 import { identityVolumes } from '../../../status/volumes/dataLocation';
@@ -105,14 +105,7 @@ function failedMount(
     if (isBack || hasStartedSince || age > MOUNT_EVENT_MS) continue;
     return {
       sentence: `The kubelet of ${pod.name} reports: ${problem}. Restore it first. This report counts for ${MOUNT_EVENT_MS / 60_000} minutes.`,
-      evidence: [
-        evidence(
-          `Event/${event.name}`,
-          'message',
-          event.message,
-          event.lastTimestamp,
-        ),
-      ],
+      evidence: [eventEvidence(event)],
       command: shellCommand`kubectl -n ${context.set.namespace} describe ${kind} ${name}`,
     };
   }

@@ -7,7 +7,7 @@ import {
 } from '../../../common';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
-import { evidence } from '../../evidence';
+import { eventEvidence, evidence } from '../../evidence';
 import { nextStep, operatorStep } from '../../nextStep';
 import {
   describeStopping,
@@ -84,14 +84,7 @@ export const checkMissing: IdentityCheck = item => {
       next: operatorStep(
         'Fix the reported error. The StatefulSet retries automatically.',
       ),
-      evidence: [
-        evidence(
-          `Event/${failure.name}`,
-          'message',
-          failure.message,
-          failure.lastTimestamp,
-        ),
-      ],
+      evidence: [eventEvidence(failure)],
     };
   }
   const facts = [evidence(`Pod/${slot.name}`, 'metadata.name', 'not found')];

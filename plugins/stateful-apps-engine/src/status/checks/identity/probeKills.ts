@@ -1,6 +1,6 @@
 import { ContainerFacts, EventFacts, shellCommand } from '../../../common';
 import { timeSince } from '../../contextQueries';
-import { evidence } from '../../evidence';
+import { eventEvidence, evidence } from '../../evidence';
 import { operatorStep } from '../../nextStep';
 import { THRESHOLDS } from '../../thresholds';
 import { IdentityCase, IdentityCheck } from '../IdentityCheck';
@@ -125,12 +125,7 @@ export const checkProbeKills: IdentityCheck = item => {
         shellCommand`kubectl -n ${pod.namespace} describe pod ${pod.name}`,
       ),
       evidence: [
-        evidence(
-          `Event/${kill.name}`,
-          'message',
-          kill.message,
-          kill.lastTimestamp,
-        ),
+        eventEvidence(kill),
         evidence(
           `Pod/${pod.name}`,
           `status.containerStatuses[${container.name}].restartCount`,

@@ -6,7 +6,7 @@ import {
   shellCommand,
 } from '../../../common';
 import { AssessContext } from '../../context';
-import { evidence } from '../../evidence';
+import { eventEvidence, evidence } from '../../evidence';
 import { podReason } from '../../identityState';
 import { logsCommand, operatorStep } from '../../nextStep';
 import { THRESHOLDS } from '../../thresholds';
@@ -26,14 +26,7 @@ function withoutSandbox(pod: PodFacts, failure: EventFacts): IdentityVerdict {
     next: operatorStep(
       "Fix the reported error, usually the node's pod network (CNI). Kubernetes retries automatically.",
     ),
-    evidence: [
-      evidence(
-        `Event/${failure.name}`,
-        'message',
-        failure.message,
-        failure.lastTimestamp,
-      ),
-    ],
+    evidence: [eventEvidence(failure)],
   };
 }
 
