@@ -25,6 +25,7 @@ export async function startRealApps(
   // journal.
   const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-'));
   const chain = await startChain(cluster, {
+    access: { adminGroups: ['user:default/anna', 'user:default/mock'] },
     ...options,
     database: { client: 'better-sqlite3', connection: { directory } },
     backups: {

@@ -145,6 +145,8 @@ export class BackupDriver extends PracticeClusterStage {
       backups: {
         keys: [testKey(1)],
         store: { type: 'local', directory: this.directory },
+        // A schedule starts with a backup, and these tests count their own.
+        schedule: 'off',
         ...backups,
       },
       catalog: catalogServiceMock.factory({ entities }),

@@ -33,6 +33,11 @@ function hasEarlierLoss({ plan: { loss, backup } }: RepairRun): boolean {
   );
 }
 
+/** Whether a notification reports the end of a problem, to owners or administrators. */
+export function isAllClear(title: string): boolean {
+  return /healthy again|problems have ended/.test(title);
+}
+
 /** When the status must show the run. */
 function periodOf(run: RepairRun): [number, number] {
   return [Date.parse(run.approvedAt) + LAG_MS, Date.parse(run.endedAt!)];
@@ -137,8 +142,7 @@ export class StatusLog {
       isSmooth && this.views.every(it => it.verdict.state !== 'needs-person');
     return this.alerts
       .filter(
-        ({ at, title }) =>
-          at > from && (title.includes('healthy again') ? at < to : isFalse),
+        ({ at, title }) => at > from && (isAllClear(title) ? at < to : isFalse),
       )
       .map(({ title }) => `A wrong alert: ${title}`);
   }

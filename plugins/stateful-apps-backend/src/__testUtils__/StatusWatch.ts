@@ -1,7 +1,7 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { SseReader } from './SseReader';
-import { StatusLog } from './StatusLog';
+import { isAllClear, StatusLog } from './StatusLog';
 
 /** Fills a `StatusLog` from a backend that runs on the practice cluster's clock. */
 export class StatusWatch extends StatusLog {
@@ -21,10 +21,15 @@ export class StatusWatch extends StatusLog {
   }
 
   notify({ payload: { topic, title, scope } }: NotificationSendOptions): void {
-    // The administrators' digest follows the status, which is checked. On this
-    // fast clock, a digest from before the approval can arrive seconds after it.
-    if (topic === 'verdict' && !scope?.startsWith('unowned:'))
-      this.alerts.push({ at: this.stage.now(), title });
+    if (topic !== 'verdict') return;
+    // On this fast clock, a digest from before the approval can arrive seconds
+    // after it. Its scope has the time at which it was written.
+    const writtenAt = scope?.match(/^administrators:(.+)/)?.[1];
+    const at =
+      writtenAt && !isAllClear(title)
+        ? Date.parse(writtenAt)
+        : this.stage.now();
+    this.alerts.push({ at, title });
   }
 
   /** Lets the status settle, and checks everything that was recorded. */

@@ -23,8 +23,8 @@ export async function startChain(
     useAppSecrets?: boolean;
     /** Edits the whole config. */
     configure?: (config: any) => JsonObject;
-    /** `statefulApps.access`. Default: `policy`. */
-    access?: JsonObject;
+    /** `statefulApps.access`. Default: the caller is an administrator. */
+    access?: JsonObject | 'policy';
     /** Further keys of `statefulApps.create`. */
     create?: JsonObject;
     /** The gateway's `consul` config, for servers with ACLs or TLS. */
@@ -66,7 +66,7 @@ export async function startChain(
           ...(options.database && { backend: { database: options.database } }),
           permission: { enabled: true },
           statefulApps: {
-            access: options.access ?? 'policy',
+            access: options.access ?? { adminGroups: ['user:default/mock'] },
             create: {
               enabled: true,
               ...options.create,
@@ -104,7 +104,6 @@ export async function startChain(
                     serviceAccountToken: cluster.tokens.backup,
                   },
                 ],
-                schedule: 'off',
                 ...options.backups,
               },
             }),

@@ -105,6 +105,7 @@ describe('the exported policy, with the permission backend and two users', () =>
     database = await openFileDatabase();
     directory = await mkdtemp(join(tmpdir(), 'stateful-apps-policy-'));
     chain = await startChain(cluster, {
+      access: 'policy',
       backups: { keys: [testKey(1)], store: { directory } },
       catalog: catalogServiceMock.factory({
         entities: Object.entries(APPS).map(entityOf),
