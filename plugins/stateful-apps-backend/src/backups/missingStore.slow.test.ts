@@ -25,7 +25,7 @@ describe('an installation without a backup store', () => {
     stage.notifications.filter(({ payload }) => payload.topic === 'backup');
 
   /** Takes a backup, and then names its directory by a relative path, as the former default was. */
-  async function upgrade(statefulApps = {}) {
+  async function upgrade(statefulApps: object = { access: 'policy' }) {
     const backups: Record<string, any> = {};
     const configure = config => ({
       ...config,
