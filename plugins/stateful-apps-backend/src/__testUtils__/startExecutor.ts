@@ -48,6 +48,7 @@ export function startExecutor(options: {
       inputsOf: () => (isSeen() ? inputs : undefined),
       probeInFull: options.probeInFull,
     },
+    facts: { addTo: async known => known },
     dryRunner: new DryRunner(life.use(options.gateway), clock),
     viewers: new ViewerTracker(clock),
     timeline: { record: async (_, entry) => void told.push(entry) },
