@@ -75,5 +75,5 @@ it.each([
   inputs.statefulSet.partition = partition;
   const lower = /Partition 3 holds every pod.*"partition":0/;
   expect(lower.test(stepOf(inputs).sentence)).toBe(isSaid);
-  expect(lower.test(describeResult({}, ROLL_BACK[0], inputs))).toBe(isSaid);
+  expect(lower.test(describeResult({}, ROLL_BACK[0], inputs).why)).toBe(isSaid);
 });

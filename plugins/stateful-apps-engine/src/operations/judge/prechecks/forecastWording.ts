@@ -65,7 +65,7 @@ export function wayForward(
       : blocker && WAYS_FORWARD[blocker.reason];
   }
   if (isScaleDown && claimsDeletedByScaling(set, [0]).length > 0) {
-    return 'Set persistentVolumeClaimRetentionPolicy.whenScaled to Retain first. You can then remove the PVCs with delete-claim.';
+    return 'Set persistentVolumeClaimRetentionPolicy.whenScaled to Retain first. You can then delete the leftover PVCs under Volumes.';
   }
   const volumes = volumesClearedWith(subject, slots).filter(it => it.holdsData);
   if (volumes.length === 0) return undefined;

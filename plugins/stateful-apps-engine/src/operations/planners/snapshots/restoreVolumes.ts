@@ -281,7 +281,7 @@ export function planRestoreVolumes(
   if (taken)
     return {
       ...refuse(
-        `PVC ${taken} is left from an earlier restore. Remove it with delete-claim first.`,
+        `PVC ${taken} is left from an earlier restore. Delete that PVC first.`,
       ),
       next: [{ repair: 'delete-claim', claim: taken }],
     };

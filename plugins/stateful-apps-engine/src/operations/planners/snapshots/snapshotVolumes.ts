@@ -129,7 +129,7 @@ function planSnapshotVolumes(
     return storageGuard(
       subject,
       'fail',
-      `The name ${name} is taken. Choose another, or remove that set with delete-snapshot.`,
+      `The name ${name} is taken. Choose another, or delete that set.`,
     );
   }
   const action = snapshotAction(context, claims, name);

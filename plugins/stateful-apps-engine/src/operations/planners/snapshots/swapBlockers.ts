@@ -33,9 +33,7 @@ function unreadySnapshotGuard(
     ...storageGuard(
       subject,
       'fail',
-      `VolumeSnapshot ${name} is not ready${error ? ` ("${error}")` : ''}, and keeps PVC ${claim} from being replaced. Wait for it, or delete it with ${
-        found.set ? 'delete-snapshot' : 'kubectl delete volumesnapshot'
-      } if you do not need it.`,
+      `VolumeSnapshot ${name} is not ready${error ? ` ("${error}")` : ''}, and keeps PVC ${claim} from being replaced. Wait for it, or delete it${found.set ? '' : ' with kubectl delete volumesnapshot'} if you do not need it.`,
       shellCommand`kubectl -n ${set.namespace} describe volumesnapshot ${name}`,
     ),
     ...(found.set && { next: [{ repair: 'delete-snapshot', snapshot: name }] }),

@@ -1,6 +1,7 @@
 import { loadFixture } from '../../../__fixtures__';
 import {
   AppInputs,
+  caveatsOfRun,
   RepairPlan,
   RepairRequest,
   RepairRun,
@@ -8,7 +9,6 @@ import {
 import { approvedRun } from '../../__testUtils__';
 import { planRepair } from '../../plan/planRepair';
 import { nextMove } from '../../run/nextMove';
-import { expandVolumesPlanner } from './expandVolumes';
 
 const GI = 2 ** 30;
 
@@ -75,7 +75,12 @@ describe('expand-volumes', () => {
     expect(plan.followUp![0]).toMatch(note);
     expect(nextMove(runAfter(inputs, EXPAND, 2), inputs).why).toMatch(note);
     const stored = { ...plan, followUp: undefined, notes: plan.followUp };
-    expect(expandVolumesPlanner.result({ plan: stored }, EXPAND)).toMatch(note);
+    const done = {
+      ...runAfter(inputs, EXPAND, 2),
+      plan: stored,
+      state: 'done',
+    };
+    expect(caveatsOfRun(done).join(' ')).toMatch(note);
     claim.labels = {};
     expect(planRepair(inputs, EXPAND)!.followUp![0]).toContain(
       'in its manifest',
