@@ -1,14 +1,16 @@
 // Derives the type of a request, and the query of a plan, from the operations' definitions.
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { root } from '../lib/paths.mjs';
 
-const require = createRequire(
-  join(root, 'plugins/stateful-apps-common/src/operations/definitions/'),
-);
+const require = createRequire(import.meta.url);
 require('@backstage/cli-node/config/nodeTransform.cjs');
-const { ALL_OPERATIONS, describeParameter } = require('./OPERATIONS.ts');
-const { OPERATION_PARAMETERS } = require('./parameters.ts');
+const {
+  ALL_OPERATIONS,
+  describeParameter,
+  OPERATIONS,
+} = require('../../plugins/stateful-apps-common/src/operations/definitions/OPERATIONS.ts');
+const {
+  OPERATION_PARAMETERS,
+} = require('../../plugins/stateful-apps-common/src/operations/definitions/parameters.ts');
 
 const TYPES = { count: 'number', settings: 'SettingsPatch' };
 
@@ -26,7 +28,8 @@ function field([name, presence]) {
 
 /** A type that is written out, so that the published types and the API report stay readable. */
 export function requestTypeFile() {
-  const { restore: _hasOwnType, ...operations } = ALL_OPERATIONS;
+  // A restore has its own type.
+  const operations = { quorum: ALL_OPERATIONS.quorum, ...OPERATIONS };
   const alternatives = Object.entries(operations).map(
     ([name, { description, parameters = {} }]) => {
       const lines = [

@@ -59,6 +59,7 @@ export async function startScaffolder(cluster, { spec, config }) {
   });
   let scaffolder;
   const { apps, stop } = await startRealApps(cluster, {
+    access: { adminGroups: ['user:default/guest'] },
     create: config,
     useAppSecrets: true,
     configure: it => ({ ...it, app: { baseUrl: 'http://localhost:3000' } }),

@@ -105,7 +105,13 @@ export class RouteTable {
   }
 
   async #run<Input, Grant, Result>(
-    { audit, authorize, serve, outcome, severityOf }: Guard<Input, Grant, Result>,
+    {
+      audit,
+      authorize,
+      serve,
+      outcome,
+      severityOf,
+    }: Guard<Input, Grant, Result>,
     input: Input,
     call: CallOptions,
   ): Promise<Result> {

@@ -11,8 +11,6 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
-  statefulAppsBackupRehearsePermission,
-  statefulAppsBackupRestorePermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
@@ -43,7 +41,11 @@ import {
   withoutSelection,
 } from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';
-import { keepsRepository, requires } from './requiredPermissions';
+import {
+  backupPermissionOf,
+  keepsRepository,
+  requires,
+} from './requiredPermissions';
 
 const EXECUTE = statefulAppsRepairExecutePermission;
 const CREATE = statefulAppsAppCreatePermission;
@@ -298,9 +300,7 @@ export class AuthorizedRepairService implements RepairService {
     request: RepairRequest,
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
-    const permission =
-      (requires(request, 'restore') && statefulAppsBackupRestorePermission) ||
-      (requires(request, 'rehearse') && statefulAppsBackupRehearsePermission);
+    const permission = backupPermissionOf(request);
     return permission
       ? this.options.authorizer.refusalOf(permission, ref, credentials)
       : undefined;

@@ -1,4 +1,8 @@
-import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  RepairRequest,
+  statefulAppsBackupRehearsePermission,
+  statefulAppsBackupRestorePermission,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   OperationDefinition,
@@ -14,6 +18,14 @@ export function requires(
   permission: OperationDefinition['permissions'][number],
 ): boolean {
   return operationOf(request).permissions?.includes(permission) ?? false;
+}
+
+/** The permission on backups that a request requires, if any. */
+export function backupPermissionOf(request: RepairRequest) {
+  return (
+    (requires(request, 'restore') && statefulAppsBackupRestorePermission) ||
+    (requires(request, 'rehearse') && statefulAppsBackupRehearsePermission)
+  );
 }
 
 /** Whether a request only chooses another tag of the running image. */
