@@ -57,7 +57,7 @@ export function addBackupRoutes(
     read: request => appWith(request, 'query', createQuery),
     audit: ({ ref }) =>
       auditEvent('app-backup', 'medium', ref, { actionType: 'create' }),
-    authorize: permissions.require('create'),
+    authorize: permissions.check('create'),
     serve: ({ ref, wait }, call, service) =>
       service.create(ref, { wait }, call),
     outcome: ({ id }) => ({ meta: { run: id } }),
@@ -75,7 +75,7 @@ export function addBackupRoutes(
     read: request => ({ file: readUpload(request), ...appOf(request) }),
     audit: ({ ref }) =>
       auditEvent('app-backup', 'medium', ref, { actionType: 'upload' }),
-    authorize: permissions.require('upload'),
+    authorize: permissions.check('upload'),
     serve: ({ ref, file }, call, service) => service.upload(ref, file, call),
     outcome: ({ id, snapshot }) => ({
       meta: { backup: id, sha256: snapshot.sha256 },
@@ -90,7 +90,7 @@ export function addBackupRoutes(
         actionType: 'download',
         backup: id,
       }),
-    authorize: permissions.require('download'),
+    authorize: permissions.check('download'),
     // The audit event must show whether the whole file was sent.
     serve: async ({ ref, id, response }, call, service) => {
       const { backup, bytes } = await service.download(ref, id, call);
@@ -123,7 +123,7 @@ export function addBackupRoutes(
         actionType: 'rehearse',
         backup: id,
       }),
-    authorize: permissions.require('rehearse'),
+    authorize: permissions.check('rehearse'),
     serve: ({ ref, id }, call, service) => service.rehearse(ref, id, call),
     outcome: ({ id }) => ({ meta: { rehearsal: id } }),
     status: 202,

@@ -44,7 +44,7 @@ export class BackupPermissions {
   ) {}
 
   /** The check of a route that runs this operation. */
-  require(operation: BackupOperation) {
+  check(operation: BackupOperation) {
     return async ({ ref }: { ref: AppRef }, call: CallOptions) => {
       const reason = await this.#denialReason(operation, ref, call);
       if (reason !== undefined) throw new NotAllowedError(reason);
@@ -80,7 +80,7 @@ export class BackupPermissions {
     call: CallOptions,
   ) => {
     await this.options.authorizer.requireRead({ ref }, call);
-    if (values) await this.require('download')({ ref }, call);
+    if (values) await this.check('download')({ ref }, call);
     const service = this.#service(ref);
     // The live snapshot is taken with the management token, so its key names bypass Consul's ACLs.
     const whyNoRestore = await this.#denialReason('restore', ref, call);
