@@ -51,6 +51,7 @@ import {
 const EXECUTE = statefulAppsRepairExecutePermission;
 const CREATE = statefulAppsAppCreatePermission;
 const DELETE = statefulAppsAppDeletePermission;
+const RESTORE = statefulAppsBackupRestorePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
 
 /** A task follows its run with the scaffolder's own token once the user's has expired. */
@@ -241,10 +242,7 @@ export class AuthorizedRepairService implements RepairService {
   ): Promise<boolean> {
     const may = async (permission: AppPermission) =>
       (await this.#denialReason(permission, ref, call, setUid)) === undefined;
-    return (
-      (await may(DOWNLOAD)) ||
-      ((await may(EXECUTE)) && (await may(statefulAppsBackupRestorePermission)))
-    );
+    return (await may(DOWNLOAD)) || ((await may(EXECUTE)) && may(RESTORE));
   }
 
   /** `finish` requires the permissions of the run that it continues. */
@@ -270,10 +268,7 @@ export class AuthorizedRepairService implements RepairService {
     const plan = await this.options.inner.plan(ref, request, call);
     const denied = await this.#whyNoData(ref, request, plan, call);
     if (denied) throw new NotAllowedError(denied);
-    if (
-      plan.id !== planId &&
-      (await this.#denialReason(statefulAppsBackupRestorePermission, ref, call))
-    )
+    if (plan.id !== planId && (await this.#denialReason(RESTORE, ref, call)))
       throw new ConflictError(
         'The plan has changed. Review it again. Nothing was changed.',
       );
