@@ -52,7 +52,7 @@ export function imageFindings(facts: PreflightFacts): PreflightFinding[] {
         check,
         level: 'warning',
         sentence: `The built-in image ${image} no longer gets fixes.`,
-        next: 'For production, test a newer version, and enter it as the image.',
+        next: 'For production, test and use a newer image.',
       };
     }
     const { kind } = request.options;
