@@ -5,6 +5,7 @@ import {
 import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../lib/clock';
 import { ApiServerLatency } from './ApiServerLatency';
+import { isRoutine } from './isRoutine';
 import { ProbeDepth } from './ProbeDepth';
 import { ProbeLimiter } from './ProbeLimiter';
 import { isShort, Probe, ProbeTarget } from './probeTargets';
@@ -160,14 +161,24 @@ export class AppProber {
       ask: signal => this.#probe(target, signal),
       dueAfter: last => this.#dueAfter(target, last),
       onProbe: probe => {
+        const delayMs = this.#assessmentDelayMs(probe);
         this.probes.set(target.podUid, probe);
         this.off = probingDisabledReason(this.probes.values());
-        const isRepeat = isShort(probe) && this.#isChanging();
-        onProbe(this.ref, isRepeat ? SHORT_PROBE_DELAY_MS : 0);
+        onProbe(this.ref, delayMs);
       },
       onSilence: () => this.#probeNext(target),
       onError,
     });
+  }
+
+  /** An assessment costs about as much as a short probe, so routine ones share that of the leader's turn. */
+  #assessmentDelayMs(probe: Probe): number {
+    if (this.#isChanging()) return isShort(probe) ? SHORT_PROBE_DELAY_MS : 0;
+    const canWait =
+      this.#isHealthy &&
+      this.#tools.viewers.has(this.ref) &&
+      isRoutine(probe, this.probes);
+    return canWait ? ACTIVE_PROBE_INTERVAL_MS : 0;
   }
 
   async #probe(target: ProbeTarget, signal: AbortSignal): Promise<Probe> {

@@ -33,6 +33,7 @@ describe('short probes of a practice cluster', () => {
   let prober: MemberProber;
   let counts: Partial<Record<MemberOperation, number>>;
   let edits: Partial<Record<MemberOperation, Edit>>;
+  let delays: number[];
 
   const probes = () => [...prober.probes(REF).values()] as ConsulProbe[];
   const ageOf = (at = '') => stage.now() - Date.parse(at);
@@ -45,7 +46,7 @@ describe('short probes of a practice cluster', () => {
 
   beforeEach(async () => {
     stage = await new PracticeClusterStage(1, 'container').prepare();
-    [counts, edits] = [{}, {}];
+    [counts, edits, delays] = [{}, {}, []];
     const practice = new PracticeGateway(stage.world);
     const gateway = {
       async askMember(request: MemberRequest) {
@@ -72,7 +73,7 @@ describe('short probes of a practice cluster', () => {
       ask: (target, signal, previous) =>
         probeMember(gateway, clock, target, signal, previous as ConsulProbe),
       askShort: (...request) => shortProbe(gateway, clock, ...request),
-      onProbe: () => {},
+      onProbe: (_, delayMs) => delays.push(delayMs),
       onError: error => {
         throw error;
       },
@@ -107,6 +108,38 @@ describe('short probes of a practice cluster', () => {
     viewers.open(REF);
     await stage.pass(10_000);
     expect(await queriesIn(MINUTE)).toEqual({ [SELF]: 12, [AUTOPILOT]: 6 });
+  });
+
+  describe('of a viewed app', () => {
+    async function delaysOfRound(): Promise<number[]> {
+      delays = [];
+      await stage.pass(10_000);
+      return delays.sort((a, b) => a - b);
+    }
+
+    beforeEach(async () => {
+      viewers.open(REF);
+      await stage.pass(10_100);
+    });
+
+    it("share the assessment of the leader's turn", async () => {
+      expect(await delaysOfRound()).toEqual([0, 10_000, 10_000]);
+    });
+
+    it.each<[string, Edit]>([
+      ['hears no leader', it => (it.Stats.raft.last_contact = '3.5s')],
+      ['never heard one', it => (it.Stats.raft.last_contact = 'never')],
+      ['lacks entries', it => (it.Stats.raft.last_log_index = '1')],
+      ['has another configuration', it => (it.DebugConfig.LeaveOnTerm = null)],
+    ])('are assessed at once if a follower %s', async (_, edit) => {
+      edits[SELF] = edit;
+      expect(await delaysOfRound()).toEqual([0, 0, 0]);
+    });
+  });
+
+  it('are assessed at once without a viewer, whose turns are far apart', () => {
+    expect(probes().every(isShort)).toBe(true);
+    expect(new Set(delays)).toEqual(new Set([0]));
   });
 
   it('give way to one full probe per server and hour', async () => {
