@@ -139,9 +139,7 @@ function viewerRows(
   const isMany = count === viewers;
   const cpu = added('CPU', 'cores', 'cores');
   const rows = [
-    isMany
-      ? { ...cpu, goal: { ratioAtLeast: 2, required: kind === 'plain' } }
-      : cpu,
+    { ...cpu, goal: { ratioAtLeast: isMany ? 2 : 1, required: true } },
     row('API server requests', '1/min', 'requests'),
     row('API server bytes', 'B/min', 'bytes'),
   ];
@@ -180,26 +178,29 @@ function idleRows({ apps, viewers }: Options, [ours, theirs]: Pair): Result[] {
 export function measureViewers(options: Options): Promise<Result[]> {
   return withSide('baseline', options, theirs =>
     withSide('plugin', options, async ours => {
-      const both = (count: number, warmUpMs?: number): Promise<Pair> => {
-        const names = namesOf(options, 'plain', count);
+      const both = (
+        kind: Kind,
+        count: number,
+        warmUpMs?: number,
+      ): Promise<Pair> => {
+        const names = namesOf(options, kind, count);
         return Promise.all([ours(names, warmUpMs), theirs(names, warmUpMs)]);
       };
       const most = options.viewers;
       const tenth = Math.ceil(most / 10);
-      const many = await both(most, WARM_UP_MS);
-      const few = await both(tenth);
+      const many = await both('plain', most, WARM_UP_MS);
+      const few = await both('plain', tenth);
       // Late, so that no work of the start is subtracted.
-      const idle = await both(0);
+      const idle = await both('plain', 0);
       // Last, because an app is probed more often for a while after its viewer leaves.
-      const fewConsul = await ours(namesOf(options, 'Consul', tenth));
-      const manyConsul = await ours(namesOf(options, 'Consul'));
-      // The Kubernetes plugin treats all apps alike.
+      const fewConsul = await both('Consul', tenth);
+      const manyConsul = await both('Consul', most);
       return [
         ...idleRows(options, idle),
         ...viewerRows(options, 'plain', tenth, few, idle),
         ...viewerRows(options, 'plain', most, many, idle),
-        ...viewerRows(options, 'Consul', tenth, [fewConsul, few[1]], idle),
-        ...viewerRows(options, 'Consul', most, [manyConsul, many[1]], idle),
+        ...viewerRows(options, 'Consul', tenth, fewConsul, idle),
+        ...viewerRows(options, 'Consul', most, manyConsul, idle),
       ];
     }),
   );
