@@ -47,7 +47,7 @@ export async function volumesRestored(app: ChangedApp): Promise<void> {
     assert.deepEqual(await pages(), ['saved 0', 'later 1']);
     assert.equal((await app.pods())[1], other);
   });
-  await app.step('label tracking would prune no saved data', async () => {
+  await app.step('label tracking would prune no PVC or snapshot', async () => {
     const tracked = await kubectl.get([
       '-n',
       app.ref.namespace,
@@ -63,8 +63,9 @@ export async function volumesRestored(app: ChangedApp): Promise<void> {
             ]?.includes('Prune=false'),
         )
         .map(it => it.metadata.name),
-      ['html-app-0', 'html-app-1'],
+      [],
     );
+    assert(tracked.some(it => it.metadata.name === 'html-app-0'));
   });
   await app.step('the restore is undone', async () => {
     const [snapshot] = /replaced-v\w+/.exec(await app.kubectl('get', 'pvc'))!;
