@@ -132,7 +132,7 @@ export class AppLogs {
   }
 
   #onChange(change: ClusterChange): void {
-    if (change.type === 'freshness') return;
+    if (change.type === 'freshness' || change.type === 'progress') return;
     for (const { ref, log } of this.#open.values()) {
       if (change.type === 'objects') {
         if (change.cluster !== ref.cluster) continue;

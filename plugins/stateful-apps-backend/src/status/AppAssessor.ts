@@ -13,6 +13,7 @@ import {
 import { overviewOf } from '@stateful-apps/engine/recommendations';
 import {
   assessWithClock,
+  catchUpLeftMs,
   completedSet,
   nextClaimLosses,
   toolEvidenceLeftMs,
@@ -45,7 +46,6 @@ import { withoutProbeFix } from './withoutProbeFix';
 
 /** A probe that stays queued must not hide the answers of the others. */
 const FIRST_ROUND_MS = 60_000;
-const LAGGING_MS = 15_000;
 const VIEWED_LAGGING_MS = 2_000;
 
 /** What the assessments of all clusters share. The controllers pass it on whole. */
@@ -191,7 +191,7 @@ export class AppAssessor {
     // Neither a replica that is stuck nor one that catches up causes an assessment.
     if (view.identities.some(it => it.appRole?.lagBytes))
       app.scheduleWithOthers(
-        this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : LAGGING_MS,
+        this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : catchUpLeftMs(context),
       );
     app.scheduleWithOthers(toolEvidenceLeftMs(context));
     app.scheduleWithOthers(toolReportsLeftMs(context));

@@ -44,7 +44,11 @@ describe('ClusterController', () => {
 
   function put(resource: 'statefulsets' | 'pods', raw: object) {
     const facts = projectObject(resource, raw);
-    applyEvent(store, { type: 'upsert', resource, facts } as StoreEvent);
+    const event = { type: 'upsert', resource, facts } as StoreEvent;
+    const progressed = new Set<string>();
+    const touched = applyEvent(store, event, progressed);
+    controller?.touch(touched);
+    controller?.advance(progressed);
   }
 
   beforeAll(() => {
@@ -145,6 +149,80 @@ describe('ClusterController', () => {
     expect(verdict().state).toBe('healthy');
     expect(logger.info).toHaveBeenCalledWith(
       'StatefulSet one/course/web can be assessed again.',
+    );
+  });
+
+  describe('with a busy Patroni', () => {
+    let ref: AppRef;
+    let position = 0;
+
+    function report(ordinal: number) {
+      const raw = rawPod(ref.name, ordinal);
+      const status = JSON.stringify({
+        role: ordinal ? 'replica' : 'primary',
+        replication_state: ordinal ? 'streaming' : undefined,
+        state: 'running',
+        timeline: 1,
+        xlog_location: (position += 1),
+      });
+      const own = { resourceVersion: `${position}`, annotations: { status } };
+      put('pods', { ...raw, metadata: { ...raw.metadata, ...own } });
+    }
+
+    /** Each round has the primary's report, and then that of these replicas. */
+    async function play(rounds: number, replicas: number[]) {
+      for (let round = 0; round < rounds; round += 1) {
+        report(0);
+        await clock.advance(5_000);
+        replicas.forEach(report);
+        await clock.advance(5_000);
+      }
+    }
+
+    const stateOf = () => apps.get(ref)!.view.verdict.state;
+
+    beforeEach(async () => {
+      ref = { ...REF, name: `db${position}` };
+      const raw = rawStatefulSet(ref.name, { replicas: 2 });
+      const metadata = { ...raw.metadata, resourceVersion: '1' };
+      [0, 1].forEach(report);
+      put('statefulsets', { ...raw, metadata });
+      await play(6, [1]);
+    });
+
+    afterEach(() => jest.restoreAllMocks());
+
+    it.each([
+      ['every second report', false, 5],
+      ['each report of a viewed app', true, 10],
+    ])('assesses %s', async (_, isViewed, least) => {
+      if (isViewed) viewers.open(ref);
+      const stored = jest.spyOn(apps, 'put');
+      await play(10, [1]);
+      const { length } = stored.mock.calls.filter(
+        ([view]) => view.ref.name === ref.name,
+      );
+      expect(stateOf()).toBe('healthy');
+      expect(length).toBeGreaterThanOrEqual(least);
+      expect(length === least).toBe(!isViewed);
+    });
+
+    it.each([
+      [0, 'continues', 3],
+      [1, 'continues', 3],
+      [0, 'stops writing', 0],
+      [1, 'stops writing', 0],
+    ])(
+      'reports a replica that sticks after %i more rounds, if the primary %s',
+      async (rounds, _, later) => {
+        await play(rounds, [1]);
+        const start = clock.elapsed();
+        await play(1, []);
+        expect(stateOf()).toBe('healthy');
+        await play(later, []);
+        await clock.advance(start + 40_500 - clock.elapsed());
+        expect(stateOf()).toBe('healing');
+      },
     );
   });
 });

@@ -36,6 +36,9 @@ import { withWholeCluster } from './withWholeCluster';
  */
 const UNHEALTHY_MS = 5_000;
 
+/** Just over Patroni's interval, so that two reports of an unviewed primary share one assessment. */
+const PROGRESS_MS = 10_250;
+
 /** Transient reasons, which the next probes will resolve. */
 const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'Changing',
@@ -114,6 +117,14 @@ export class ClusterController {
       const set = this.options.watcher.store.get('statefulsets', uid);
       if (set) this.#track(set);
       else this.#untrack(uid);
+    }
+  }
+
+  /** The primaries of these StatefulSets reported a later position. */
+  advance(uids: Iterable<string>): void {
+    for (const uid of uids) {
+      const app = this.#tracked.get(uid);
+      app?.schedule(this.prober.isViewed(app.ref) ? 0 : PROGRESS_MS);
     }
   }
 

@@ -217,6 +217,9 @@ export class FleetController implements ClusterDirectory, InputsSource {
       case 'objects':
         this.#controllers.get(change.cluster)?.touch(change.touched);
         break;
+      case 'progress':
+        this.#controllers.get(change.cluster)?.advance(change.touched);
+        break;
       case 'freshness':
         this.#controllers.get(change.cluster)?.refresh();
         this.#emit();

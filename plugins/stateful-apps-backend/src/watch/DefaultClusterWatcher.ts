@@ -292,7 +292,11 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   }
 
   #apply(event: StoreEvent): void {
-    this.#touch(applyEvent(this.#store, event));
+    const { cluster, onChange } = this.#options;
+    const progressed = new Set<string>();
+    this.#touch(applyEvent(this.#store, event, progressed));
+    if (progressed.size > 0)
+      onChange({ type: 'progress', cluster, touched: progressed });
   }
 
   #touch(uids: Iterable<string>): void {

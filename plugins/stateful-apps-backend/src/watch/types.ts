@@ -203,6 +203,8 @@ export interface ClusterWatcher {
 export type ClusterChange =
   /** Objects changed. `touched` has the uids of the StatefulSets concerned, known or not (deleted, not yet listed). */
   | { type: 'objects'; cluster: string; touched: ReadonlySet<string> }
+  /** The primaries of these StatefulSets reported a later position, and nothing else. */
+  | { type: 'progress'; cluster: string; touched: ReadonlySet<string> }
   /** The state of at least one resource changed. */
   | { type: 'freshness'; cluster: string }
   /** Clusters were added or removed, or their readability changed. */

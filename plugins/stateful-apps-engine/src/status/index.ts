@@ -24,6 +24,7 @@ export { veleroRestores } from './protection/tools/veleroRestores';
 export * from './records/nextLineage';
 export * from './records/nextMemberRecord';
 export * from './records/nextRaftRecord';
+export { catchUpLeftMs } from './replication/patroni';
 export { maySelect, selects } from './replication/selectors';
 export { canMove, findSiblings, GROUP_LABELS } from './replication/siblings';
 export { describeStopping } from './rollout/describeStopping';

@@ -47,15 +47,18 @@ function isRelevant<R extends ResourceName>(
  *
  * A new UID under the same name replaces the old object. For the same UID, the
  * newer version wins.
+ *
+ * @param progressed - Gets a StatefulSet whose primary only reports a later position.
  */
 export function applyEvent(
   store: DefaultClusterStore,
   event: StoreEvent,
+  progressed?: Set<string>,
 ): ReadonlySet<string> {
   const touched = new Set<string>();
   switch (event.type) {
     case 'upsert':
-      upsert(store, event.resource, event.facts, touched);
+      upsert(store, event.resource, event.facts, touched, progressed);
       break;
     case 'delete':
       remove(store, event.resource, event.uid, touched);
@@ -78,6 +81,7 @@ function upsert<R extends ResourceName>(
   resource: R,
   facts: FactsByResource[R],
   touched: Set<string>,
+  progressed = touched,
 ): void {
   const before = store.get(resource, facts.uid);
   if (!isRelevant(resource, facts)) {
@@ -94,17 +98,16 @@ function upsert<R extends ResourceName>(
   if (namesake && namesake.uid !== facts.uid) {
     remove(store, resource, namesake.uid, touched);
   }
-  const changed =
-    !before ||
-    !sameApartFromVersion(
-      resource === 'pods'
-        ? withProgress(before as PodFacts, facts as PodFacts)
-        : before,
-      facts,
-    );
+  const expected =
+    before && resource === 'pods'
+      ? withProgress(before as PodFacts, facts as PodFacts)
+      : before;
+  const changed = !expected || !sameApartFromVersion(expected, facts);
   if (before && changed) touch(store, resource, before, touched);
   store.put(resource, facts, before);
   if (changed) touch(store, resource, facts, touched);
+  else if (expected !== before && isPrimary(facts as PodFacts))
+    touch(store, resource, facts, progressed);
 }
 
 function remove<R extends ResourceName>(
@@ -145,11 +148,16 @@ function isOlder(
  * Each Patroni member reports its position every 10 s. A streaming replica's
  * progress can wait for the assessment that the primary's report causes.
  */
-function withProgress(before: PodFacts, { patroni }: PodFacts): PodFacts {
-  const { position = 0, isStreaming } = patroni ?? {};
-  return isStreaming && position > (before.patroni?.position ?? Infinity)
+function withProgress(before: PodFacts, pod: PodFacts): PodFacts {
+  const { position = 0, isStreaming } = pod.patroni ?? {};
+  const hasAdvanced = position > (before.patroni?.position ?? Infinity);
+  return hasAdvanced && (isStreaming || isPrimary(pod))
     ? { ...before, patroni: { ...before.patroni, position } }
     : before;
+}
+
+function isPrimary({ patroni }: PodFacts): boolean {
+  return patroni?.role === 'primary';
 }
 
 /**

@@ -226,6 +226,18 @@ export function assessPatroni(
   return FINDINGS.get(context);
 }
 
+/** The time until a replica stops being current, unless it reports progress; `Infinity` if none lags. */
+export function catchUpLeftMs(context: AssessContext): number {
+  const { positions = [], members = {} } = assessPatroni(context)?.clock ?? {};
+  const least = Math.min(
+    ...Object.values(members).map(it => it.position ?? Infinity),
+  );
+  const left = positions
+    .filter(it => it.position > least)
+    .map(it => it.at + REPORT_LAG_MS - context.now);
+  return Math.min(...left.filter(ms => ms > 0));
+}
+
 /** Runs `patronictl` in a member's pod. It keeps its prompts, which show the members before they change anything. */
 export function patronictl(
   { set }: AssessContext,
