@@ -8,7 +8,8 @@ import { coldStart } from './coldStart';
 const APPS = 200;
 const PODS = 3 * APPS;
 const LOOP_MS = 10_000;
-const LOOPS = 3;
+/** An even number, because two reports share an assessment. */
+const LOOPS = 6;
 
 /** Measures what it costs that every pod of a busy Patroni reports a new position every ten seconds. */
 export function measurePatroni(options: Options): Promise<Result[]> {
@@ -56,14 +57,14 @@ export function measurePatroni(options: Options): Promise<Result[]> {
         },
         {
           ...row,
-          measure: 'API requests in 30 s',
+          measure: 'API requests in 60 s',
           unit: 'requests',
           plugin: objectRequests + probeRequests,
           goal: { atMost: 0 },
         },
         {
           ...row,
-          measure: 'database writes in 30 s, without trends',
+          measure: 'database writes in 60 s, without trends',
           unit: 'writes',
           plugin: writes,
           goal: { atMost: 0 },

@@ -12,7 +12,6 @@ import {
   StatefulSetFacts,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { compact } from '../../lib/compact';
 import { ClusterStore, Labels } from '../types';
 import { EventLog } from './EventLog';
 import { claimPrefixesOf, objectKey } from './keys';
@@ -206,7 +205,6 @@ export class DefaultClusterStore implements ClusterStore {
   /** Replaces `before`, which must be the stored facts of this UID. */
   put(resource: ResourceName, facts: Facts, before: Facts | undefined): void {
     if (before) this.drop(resource, before);
-    compact(facts);
     this.#noteChange(resource, facts);
     this.#objects(resource).set(facts.uid, facts);
     this.#names(resource).set(objectKey(facts.namespace, facts.name), facts);

@@ -6,6 +6,7 @@ import {
   SnapshotContentFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
+import { compact } from '../../lib/compact';
 import { StoreEvent } from '../types';
 import { affectedStatefulSets } from './affectedStatefulSets';
 import { DefaultClusterStore } from './DefaultClusterStore';
@@ -104,7 +105,10 @@ function upsert<R extends ResourceName>(
       : before;
   const changed = !expected || !sameApartFromVersion(expected, facts);
   if (before && changed) touch(store, resource, before, touched);
-  store.put(resource, facts, before);
+  const { resourceVersion } = facts;
+  // The stored facts are compact already.
+  const stored = changed ? compact(facts) : { ...expected, resourceVersion };
+  store.put(resource, stored, before);
   if (changed) touch(store, resource, facts, touched);
   else if (expected !== before && isPrimary(facts as PodFacts))
     touch(store, resource, facts, progressed);
