@@ -19,7 +19,11 @@ import { testKey } from '../../../stateful-apps-backend/src/backups/repository/_
 export async function startRealApps(
   cluster: PracticeCluster,
   options: Parameters<typeof startChain>[1] = {},
-): Promise<{ apps: StatefulAppsService; stop: () => Promise<void> }> {
+): Promise<{
+  apps: StatefulAppsService;
+  url: string;
+  stop: () => Promise<void>;
+}> {
   let apps: StatefulAppsService | undefined;
   // Repairs are refused with an in-memory database, which would lose their
   // journal.
@@ -57,6 +61,7 @@ export async function startRealApps(
   });
   return {
     apps: apps!,
+    url: chain.url,
     stop: async () => {
       await chain.stop();
       // The backup that follows an operation can still be writing.
