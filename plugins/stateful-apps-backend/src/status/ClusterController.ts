@@ -71,6 +71,8 @@ export class ClusterController {
   readonly #assessor: AppAssessor;
   /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
+  /** StatefulSets that are known to have a view. Each list of apps asks for all of them. */
+  readonly #listed = new Set<string>();
 
   constructor(
     private readonly options: ControllerOptions & {
@@ -153,10 +155,11 @@ export class ClusterController {
     const { watcher, cluster, apps } = this.options;
     const sets = watcher.store.all('statefulsets');
     for (const { uid, name, namespace = '' } of sets) {
+      if (this.#listed.has(uid)) continue;
       const ref = { cluster: cluster.name, namespace, name };
-      const isAssessed = apps.get(ref)?.statefulSet.uid === uid;
+      if (apps.get(ref)?.statefulSet.uid === uid) this.#listed.add(uid);
       // The cluster's status reports namespaces that are loading or failed.
-      if (!isAssessed && this.#hasEssentials(namespace)) return false;
+      else if (this.#hasEssentials(namespace)) return false;
     }
     return true;
   }
@@ -247,6 +250,7 @@ export class ClusterController {
   #untrack(uid: string, reason?: string): void {
     const { history, apps, inheritance, watcher } = this.options;
     this.#origins.forget(uid);
+    this.#listed.delete(uid);
     const app = this.#tracked.get(uid);
     if (!app) return;
     app.end();
