@@ -171,36 +171,65 @@ function idleRows({ apps, viewers }: Options, [ours, theirs]: Pair): Result[] {
   ];
 }
 
+/** Runs `work` with two backends of this plugin that start together, so that their periodic tasks coincide. */
+async function withTwins<T>(
+  options: Options,
+  work: (first: Observe, second: Observe) => Promise<T>,
+): Promise<T> {
+  const started = Promise.withResolvers<Observe>();
+  const finished = Promise.withResolvers<void>();
+  const twin = withSide('plugin', options, second => {
+    started.resolve(second);
+    return finished.promise;
+  }).catch(started.reject);
+  try {
+    return await withSide('plugin', options, async first =>
+      work(first, await started.promise),
+    );
+  } finally {
+    finished.resolve();
+    await twin;
+  }
+}
+
 /**
- * Measures signed-in viewers of different apps. Both sides run at the same
- * time, so other work on the host affects them alike.
+ * Measures signed-in viewers of different apps. All backends are observed at
+ * the same time, so other work on the host affects them alike.
  */
 export function measureViewers(options: Options): Promise<Result[]> {
   return withSide('baseline', options, theirs =>
-    withSide('plugin', options, async ours => {
-      const both = (
-        kind: Kind,
-        count: number,
-        warmUpMs?: number,
-      ): Promise<Pair> => {
-        const names = namesOf(options, kind, count);
-        return Promise.all([ours(names, warmUpMs), theirs(names, warmUpMs)]);
-      };
+    withTwins(options, async (ours, unviewed) => {
       const most = options.viewers;
       const tenth = Math.ceil(most / 10);
-      const many = await both('plain', most, WARM_UP_MS);
-      const few = await both('plain', tenth);
+      const observe = (kind: Kind, count: number, warmUpMs = 0) => {
+        const names = namesOf(options, kind, count);
+        return Promise.all([
+          ours(names, warmUpMs),
+          theirs(names, warmUpMs),
+          unviewed([], warmUpMs + count * OPENING_GAP_MS),
+        ]);
+      };
+      const many = await observe('plain', most, WARM_UP_MS);
+      const few = await observe('plain', tenth);
       // Late, so that no work of the start is subtracted.
-      const idle = await both('plain', 0);
+      const [ourIdle, theirIdle] = await observe('plain', 0);
       // Last, because an app is probed more often for a while after its viewer leaves.
-      const fewConsul = await both('Consul', tenth);
-      const manyConsul = await both('Consul', most);
+      const fewConsul = await observe('Consul', tenth);
+      const manyConsul = await observe('Consul', most);
+      const rows = (kind: Kind, count: number, samples: Sample[]) =>
+        viewerRows(
+          options,
+          kind,
+          count,
+          [samples[0], samples[1]],
+          [samples[2], theirIdle],
+        );
       return [
-        ...idleRows(options, idle),
-        ...viewerRows(options, 'plain', tenth, few, idle),
-        ...viewerRows(options, 'plain', most, many, idle),
-        ...viewerRows(options, 'Consul', tenth, fewConsul, idle),
-        ...viewerRows(options, 'Consul', most, manyConsul, idle),
+        ...idleRows(options, [ourIdle, theirIdle]),
+        ...rows('plain', tenth, few),
+        ...rows('plain', most, many),
+        ...rows('Consul', tenth, fewConsul),
+        ...rows('Consul', most, manyConsul),
       ];
     }),
   );

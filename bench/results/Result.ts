@@ -36,7 +36,8 @@ export function ratioOf({
 export function judge(result: Result): 'yes' | 'nearly' | 'no' | undefined {
   const { goal, plugin } = result;
   if (!goal) return undefined;
-  if ('atMost' in goal && plugin <= goal.atMost) return 'yes';
+  // An added cost below the noise can come out negative, which has no ratio.
+  if (plugin <= ('atMost' in goal ? goal.atMost : 0)) return 'yes';
   const reached =
     'atMost' in goal
       ? goal.atMost / plugin
