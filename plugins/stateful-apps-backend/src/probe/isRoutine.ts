@@ -15,7 +15,11 @@ export function isRoutine(
 ): boolean {
   const previous = earlier.get(probe.podUid);
   if (probe.kind !== 'consul' || previous?.kind !== 'consul') return false;
-  const { state, lastContactMs = Infinity, lastLogIndex = 0 } = probe.raft ?? {};
+  const {
+    state,
+    lastContactMs = Infinity,
+    lastLogIndex = 0,
+  } = probe.raft ?? {};
   return (
     isShort(probe) &&
     state === 'Follower' &&

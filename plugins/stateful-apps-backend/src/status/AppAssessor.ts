@@ -191,7 +191,9 @@ export class AppAssessor {
     // Neither a replica that is stuck nor one that catches up causes an assessment.
     if (view.identities.some(it => it.appRole?.lagBytes))
       app.scheduleWithOthers(
-        this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : catchUpLeftMs(context),
+        this.sources.prober.isViewed(app.ref)
+          ? VIEWED_LAGGING_MS
+          : catchUpLeftMs(context),
       );
     app.scheduleWithOthers(toolEvidenceLeftMs(context));
     app.scheduleWithOthers(toolReportsLeftMs(context));
