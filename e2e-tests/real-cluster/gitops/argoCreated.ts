@@ -137,7 +137,7 @@ export async function movedIntoGit(synced: ArgoApp): Promise<void> {
       const [add, remove] = await changelogCommands(synced);
       const before = await protectedKinds(synced);
       await synced.script(remove);
-      assert.deepEqual(await protectedKinds(synced), []);
+      assert.deepEqual(await protectedKinds(synced), ['PersistentVolumeClaim']);
       await synced.script(add);
       assert.deepEqual(await protectedKinds(synced), before);
       await (await survivesStranger(synced)).remove();
