@@ -41,7 +41,9 @@ async function objects({ app, name }: ArgoApp, path = '.metadata.uid') {
 }
 
 async function protectedKinds(synced: ArgoApp): Promise<string[]> {
-  return (await objects(synced, '.metadata.annotations'))
+  // The last applied configuration has the annotations of PVC templates too.
+  const path = '.metadata.annotations.argocd\\.argoproj\\.io/sync-options';
+  return (await objects(synced, path))
     .filter(it => it.includes('Prune=false'))
     .map(it => it.split(' ')[0]);
 }
