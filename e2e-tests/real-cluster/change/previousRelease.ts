@@ -10,6 +10,7 @@ import {
   savedSecrets,
   startBackend,
 } from '../../control-plane/backstage';
+import { CLUSTER } from '../backend/settings';
 import { backedUp } from '../backups/backedUp';
 import { NO_RULES } from '../cluster/admissionRules';
 import { creation } from '../create/creations';
@@ -22,6 +23,7 @@ import { Run } from '../Run';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
 import { hasKey, reaches } from './emptiedCluster';
+import { databaseIn, restoreSets, scheduleDatabase } from './upgradedDatabase';
 import {
   alertsOf,
   backupsOf,
@@ -65,14 +67,15 @@ function templatesOf({ healthy, emptied, deleted }: UpgradedApps): object[] {
 async function setUp(apps: UpgradedApps): Promise<string> {
   const { healthy, emptied, deleted } = apps;
   const { run } = healthy;
-  await Promise.all(
-    [healthy, emptied, deleted].map(async ({ ref }) => {
+  await Promise.all([
+    scheduleDatabase(apps.database),
+    ...[healthy, emptied, deleted].map(async ({ ref }) => {
       const scaffolder = new Scaffolder(run.api.baseUrl);
       const task = await scaffolder.run({ name: ref.name, ref }, {}, 480_000);
       assert.equal(task.status, 'completed', task.text);
       await untilHealthy(run, ref);
     }),
-  );
+  ]);
   for (const app of [healthy, emptied]) {
     await eventually(60_000, () => app.sh(0, 'consul kv put kept yes'));
     await backedUp(app);
@@ -210,6 +213,7 @@ async function play(installation: Installation): Promise<void> {
   await healthy.step('no pod or PVC was replaced', async () =>
     assert.equal(await objectsOf(healthy), objects),
   );
+  await healthy.step('every set restores', () => restoreSets(apps.database));
 }
 
 /** Upgrades what the README of the checkout in `PREVIOUS_RELEASE` sets up. Its packages must be installed. */
@@ -226,7 +230,7 @@ export async function previousReleaseUpgraded(given: Run): Promise<void> {
   const [healthy, emptied, deleted] = ['healthy', 'emptied', 'deleted'].map(
     name => new ChangedApp(run, STORY, name),
   );
-  const apps = { healthy, emptied, deleted };
+  const apps = { healthy, emptied, deleted, database: databaseIn(run, STORY) };
   const { namespace } = healthy.ref;
   const home = `${run.prefix}-upgraded`;
   const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-upgrade-'));
@@ -253,6 +257,10 @@ export async function previousReleaseUpgraded(given: Run): Promise<void> {
       await kubectl.run(['create', 'namespace', name]);
     await healthy.rules(NO_RULES);
     await connect(kubectl, directory, [namespace], home, previous);
+    await kubectl.script(
+      `cd ${directory}\n${process.execPath} ${join(previous, 'scripts', 'connect.mjs')} --cluster ${CLUSTER} --add --features snapshots,volumes --apply --yes`,
+      180_000,
+    );
     await play({ apps, directory, previous, deploy });
   } finally {
     await stopAll();

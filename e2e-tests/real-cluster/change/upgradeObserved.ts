@@ -6,8 +6,10 @@ import {
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { appPath } from '../backend/appPath';
+import { OwnedApp } from '../disasters/OwnedApp';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
+import { setsOf } from './upgradedDatabase';
 
 /** The story's `statefulApps.notifications.delay`. */
 export const DELAY_SECONDS = 20;
@@ -19,6 +21,7 @@ export interface UpgradedApps {
   healthy: ChangedApp;
   emptied: ChangedApp;
   deleted: ChangedApp;
+  database: OwnedApp;
 }
 
 interface Notification {
@@ -58,10 +61,10 @@ export function objectsOf(app: ChangedApp): Promise<string> {
   return app.kubectl('get', 'pods,pvc', '-o=jsonpath={.items[*].metadata.uid}');
 }
 
-async function observe({ healthy, emptied, deleted }: UpgradedApps) {
+async function observe({ healthy, emptied, deleted, database }: UpgradedApps) {
   const { api } = healthy.run;
-  const reasons: string[] = [];
-  const records: string[] = [];
+  const reasons: string[] = [(await database.view()).verdict.reason];
+  const records = await setsOf(database);
   for (const app of [healthy, emptied]) {
     reasons.push((await api.app(app.ref)).verdict.reason);
     const { items } = (await api.get(
@@ -81,7 +84,7 @@ async function observe({ healthy, emptied, deleted }: UpgradedApps) {
   };
 }
 
-/** Fails if a deployment changes a status, drops a backup or an event, or repeats an alert. Returns the new alerts. */
+/** Fails if a deployment changes a status, drops a backup, a set or an event, or repeats an alert. Returns the new alerts. */
 export async function keepsAll(
   apps: UpgradedApps,
   deploy: () => Promise<void>,
