@@ -1,3 +1,4 @@
+import { createDeferred } from '@backstage/types';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetchText } from '../backend/clients';
 import { Side } from '../backend/config';
@@ -176,15 +177,15 @@ async function withTwins<T>(
   options: Options,
   work: (first: Observe, second: Observe) => Promise<T>,
 ): Promise<T> {
-  const started = Promise.withResolvers<Observe>();
-  const finished = Promise.withResolvers<void>();
+  const started = createDeferred<Observe>();
+  const finished = createDeferred();
   const twin = withSide('plugin', options, second => {
     started.resolve(second);
-    return finished.promise;
-  }).catch(started.reject);
+    return finished;
+  }).catch(error => started.reject(error));
   try {
     return await withSide('plugin', options, async first =>
-      work(first, await started.promise),
+      work(first, await started),
     );
   } finally {
     finished.resolve();
