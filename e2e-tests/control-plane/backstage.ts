@@ -82,6 +82,8 @@ interface Deployment {
   cwd: string;
   /** The files that precede the one of `connect`. */
   configs: string[];
+  /** Default: a free one. */
+  port?: number;
 }
 
 const THIS_CHECKOUT: Deployment = {
@@ -100,10 +102,10 @@ export async function startBackend(
   name: string,
   secrets: NodeJS.ProcessEnv,
   templates: object[],
-  { code, cwd, configs } = THIS_CHECKOUT,
+  { code, cwd, configs, port: fixedPort } = THIS_CHECKOUT,
 ): Promise<Api> {
   const own = join(directory, name);
-  const port = await freePort();
+  const port = fixedPort ?? (await freePort());
   const baseUrl = `http://127.0.0.1:${port}`;
   const locations = [
     join(checkout, 'examples', 'org.yaml'),

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stopAll } from '../../../scripts/lib/children.mjs';
+import { freePort } from '../../../scripts/lib/ports.mjs';
 import {
   connect,
   savedSecrets,
@@ -236,6 +237,8 @@ export async function previousReleaseUpgraded(given: Run): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-upgrade-'));
   const cwd = join(directory, 'packages', 'backend');
   const quick = join(directory, 'quick.yaml');
+  // Under another address, the database would count as a copy.
+  const port = await freePort();
   const deploy = async (code: string) => {
     await stopAll();
     run.api = await startBackend(
@@ -243,7 +246,7 @@ export async function previousReleaseUpgraded(given: Run): Promise<void> {
       STORY,
       await savedSecrets(directory),
       templatesOf(apps),
-      { code, cwd, configs: [join(previous, 'app-config.yaml'), quick] },
+      { code, cwd, port, configs: [join(previous, 'app-config.yaml'), quick] },
     );
   };
   try {
