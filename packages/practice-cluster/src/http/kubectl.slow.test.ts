@@ -234,7 +234,10 @@ describeKubectl(title, () => {
     });
     const closed = new Promise(resolve => watch.once('close', resolve));
     await waitFor(() => seen.includes('web-1'));
-    expect(await k('delete', 'pod', 'web-1')).toContain('pod "web-1" deleted');
+    // kubectl waits indefinitely if the pod is replaced just before its own watch starts.
+    expect(await k('delete', 'pod', 'web-1', '--wait=false')).toContain(
+      'pod "web-1" deleted',
+    );
     await waitFor(() => /Pending[\s\S]*web-1 +1\/1 +Running/.test(seen));
     watch.kill();
     await closed;
