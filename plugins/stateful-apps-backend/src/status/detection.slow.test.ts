@@ -85,8 +85,9 @@ describe('short probes in the backend', () => {
         await stage.pass(13_000);
         for (const { member } of (await stage.view())!.identities) {
           expect(member?.seenAliveBy).toEqual([0, 1, 2]);
+          // A follower's routine probe waits up to two turns for its assessment.
           expect(stage.now() - Date.parse(member!.probedAt!)).toBeLessThan(
-            12_000,
+            member!.raft === 'leader' ? 12_000 : 19_000,
           );
         }
       }
