@@ -6,13 +6,4 @@
  *
  * @type {Array<{ step: string, removes: string[] }>}
  */
-export const BREAKS = [
-  {
-    step: '`grow-claims` has no `isRequired`',
-    removes: ['export plugin-common RepairAction .isRequired'],
-  },
-  {
-    step: 'If you set `statefulApps.allowMissingTokens`',
-    removes: ['config statefulApps.allowMissingTokens'],
-  },
-];
+export const BREAKS = [];
