@@ -7,6 +7,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
+import { parseDocument } from 'yaml';
 import { setEntries } from '../install/edits.mjs';
 import { readJson } from '../install/system.mjs';
 import { startChild, stopChild } from '../lib/children.mjs';
@@ -77,6 +78,7 @@ export class Backstage {
   async create() {
     await createApp(this.folder, []);
     this.edit('package.json', text => setEntries(text, 'resolutions', PINS));
+    this.#useSqlite();
     // The template's Yarn can crash while it resolves, so the manual has users update it.
     const [, path] = /^yarnPath: (.+)$/m.exec(this.read('.yarnrc.yml'));
     copyFileSync(await fetchYarn(), join(this.folder, path));
@@ -117,7 +119,17 @@ export class Backstage {
       rmSync(join(this.folder, path), { recursive: true });
       renameSync(join(other, path), join(this.folder, path));
     }
+    this.#useSqlite();
     await this.#bump('packages/app');
+  }
+
+  /** The template's embedded PostgreSQL needs an install script, which this test disables. */
+  #useSqlite() {
+    const path = join(this.folder, 'app-config.yaml');
+    const config = parseDocument(readFileSync(path, 'utf8'));
+    const database = { client: 'better-sqlite3', connection: ':memory:' };
+    config.setIn(['backend', 'database'], database);
+    writeFileSync(path, `${config}`);
   }
 
   read(path) {
