@@ -185,8 +185,8 @@ export function notesFor({
     probedNamespaces(cluster).some(isPattern) &&
       'Run connect with --apply again for each new namespace that matches a pattern. That only adds RoleBindings, so Backstage needs no restart.',
     has('repair') &&
-      backstage.hasMemoryDatabase &&
-      'Repairs stay disabled while the database is in memory, as in app-config.yaml. Use PostgreSQL, or set backend.database.connection to { directory: <folder> }.',
+      backstage.hasTemporaryDatabase &&
+      'Repairs stay disabled while the database is in memory or embedded, as in app-config.yaml. Use a PostgreSQL server, or set backend.database to { client: better-sqlite3, connection: { directory: <folder> } }.',
     ...dockerfiles.map(
       ({ path, text }) =>
         !(text && all.dockerfile) &&

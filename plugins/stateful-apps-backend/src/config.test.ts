@@ -19,7 +19,7 @@ function read(data: object) {
   return {
     viewed: readNamespaces(config),
     create: readCreateSettings(config),
-    repair: readRepairSettings(config, { isDatabaseInMemory: false }),
+    repair: readRepairSettings(config, { isDatabaseTemporary: false }),
     backups: readBackupSettings(config),
   };
 }

@@ -8,7 +8,7 @@ import {
 import { readSnapshotSettings } from './backups/snapshotSettings';
 import { PluginContext } from './context/createContext';
 import { readCreateSettings } from './create/settings';
-import { isInMemory } from './lib/database/openDatabase';
+import { isTemporary } from './lib/database/openDatabase';
 import { readRepairSettings } from './lib/repairSettings';
 
 /**
@@ -18,11 +18,11 @@ import { readRepairSettings } from './lib/repairSettings';
  */
 export async function readSettings(context: PluginContext, rawConfig: Config) {
   const { config, boundary, retry, knex } = context;
-  const isDatabaseInMemory = await retry.run(() => isInMemory(knex));
+  const isDatabaseTemporary = await retry.run(() => isTemporary(knex));
   const backupSettings = readBackupSettings(config);
   backupSettings.disabled =
     boundary.summaryOf('backup') ?? backupSettings.disabled;
-  const repairSettings = readRepairSettings(config, { isDatabaseInMemory });
+  const repairSettings = readRepairSettings(config, { isDatabaseTemporary });
   repairSettings.off = boundary.summaryOf('repair') ?? repairSettings.off;
   const snapshotSettings = readSnapshotSettings(config, repairSettings);
   snapshotSettings.disabled =

@@ -43,7 +43,7 @@ const MIN_KEY_LENGTH = 32;
  */
 export function readRepairSettings(
   config: Config,
-  { isDatabaseInMemory }: { isDatabaseInMemory: boolean },
+  { isDatabaseTemporary }: { isDatabaseTemporary: boolean },
 ): RepairSettings {
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
     return disabledSettings(
@@ -72,9 +72,9 @@ export function readRepairSettings(
       ),
     );
   }
-  if (isDatabaseInMemory) {
+  if (isDatabaseTemporary) {
     return disabledSettings(
-      "Repairs are disabled because the database is in memory, so a repair's journal and backups would be lost when the backend stops. Set backend.database to PostgreSQL or a SQLite file.",
+      "Repairs are disabled because the database is in memory or embedded, so a repair's journal and backups would be lost when the backend stops. Set backend.database to a PostgreSQL server or a SQLite file.",
     );
   }
   const clusters = readNamespacesByCluster(

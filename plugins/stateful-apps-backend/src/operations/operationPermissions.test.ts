@@ -18,7 +18,7 @@ const settings = readRepairSettings(
       },
     },
   }),
-  { isDatabaseInMemory: false },
+  { isDatabaseTemporary: false },
 );
 
 function service(isDenied, loss) {

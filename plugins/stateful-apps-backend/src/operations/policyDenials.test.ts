@@ -24,7 +24,7 @@ const { senderOnlyPolicies } = readRepairSettings(
       repair: { enabled: true, backupKey: 'k'.repeat(32) },
     },
   }),
-  { isDatabaseInMemory: false },
+  { isDatabaseTemporary: false },
 );
 
 function open(fixture, request) {

@@ -26,7 +26,7 @@ import {
 import { CreateSettings } from '../create/settings';
 import { mapLimited } from '../lib/async';
 import { isoTime } from '../lib/clock';
-import { isInMemory, isSqlite } from '../lib/database/openDatabase';
+import { isTemporary, isSqlite } from '../lib/database/openDatabase';
 import { RepairSettings } from '../lib/repairSettings';
 import { RecoveryChecks } from '../operations/recovery/RecoveryChecks';
 import { readNamespaces } from '../watch/DefaultFleetWatcher';
@@ -211,8 +211,8 @@ export class SetupChecker {
     const { value, failure } = await budget.attempt(async () => {
       // A table of the plugin, so that skipped migrations show too.
       await knex('repairs').first('id');
-      if (!isSqlite(knex)) return 'server' as const;
-      return (await isInMemory(knex)) ? ('memory' as const) : ('file' as const);
+      if (await isTemporary(knex)) return 'temporary' as const;
+      return isSqlite(knex) ? ('file' as const) : ('server' as const);
     });
     return { kind: value, failure };
   }

@@ -107,7 +107,7 @@ async function widened(data) {
     ...(readWatchScope(config)?.values() ?? [undefined]),
     ...[...create.clusters.values()].map(it => it.namespaces),
     ...readRepairSettings(config, {
-      isDatabaseInMemory: false,
+      isDatabaseTemporary: false,
     }).clusters.values(),
     ...backups.clusters.values(),
   ];

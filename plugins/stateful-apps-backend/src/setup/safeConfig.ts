@@ -114,7 +114,7 @@ const SECTIONS: readonly Section[] = [
   {
     feature: 'repair',
     read(config) {
-      if (!readRepairSettings(config, { isDatabaseInMemory: false }).off)
+      if (!readRepairSettings(config, { isDatabaseTemporary: false }).off)
         requireNamespaces(config, 'repair');
     },
     limits: /^repair\.recoveryChecks$/,

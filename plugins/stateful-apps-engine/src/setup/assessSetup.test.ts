@@ -240,9 +240,9 @@ describe('assessSetup', () => {
     [{ repair: ON, backup: OFF }, 'failed'],
     [{ repair: OFF, backup: ON }, 'warning'],
     [{ repair: OFF, backup: OFF }, 'passed'],
-  ])('rates an in-memory database by what needs it (%#)', (more, status) => {
+  ])('rates a temporary database by what needs it (%#)', (more, status) => {
     const features = { create: ON, snapshots: ON, ...more };
-    const { database } = assess({ features, database: { kind: 'memory' } });
+    const { database } = assess({ features, database: { kind: 'temporary' } });
     expect(database.status).toBe(status);
   });
 

@@ -129,7 +129,7 @@ function assessDatabase({ database, features }: SetupFacts): Finding {
       fix: 'Check backend.database, and that the database is running and reachable from this backend.',
     };
   }
-  if (database.kind !== 'memory') {
+  if (database.kind !== 'temporary') {
     return {
       status: 'passed',
       message:
@@ -139,12 +139,12 @@ function assessDatabase({ database, features }: SetupFacts): Finding {
     };
   }
   const fix =
-    'Set backend.database to PostgreSQL, or to a SQLite file with connection.directory.';
+    'Set backend.database to a PostgreSQL server, or to a SQLite file with connection.directory.';
   if (features.repair.isRequested) {
     return {
       status: 'failed',
       message:
-        'The database is in memory. Repairs and restores require a database that survives a restart.',
+        'The database is in memory or embedded. Repairs and restores require a database that survives a restart.',
       fix,
     };
   }
@@ -152,14 +152,14 @@ function assessDatabase({ database, features }: SetupFacts): Finding {
     return {
       status: 'warning',
       message:
-        'The database is in memory. Backups are taken, but restoring them from Backstage requires a database that survives a restart.',
+        'The database is in memory or embedded. Backups are taken, but restoring them from Backstage requires a database that survives a restart.',
       fix,
     };
   }
   return {
     status: 'passed',
     message:
-      'The in-memory database responds. That is enough to view and create apps, but their history is lost at each restart.',
+      'The temporary database responds. That is enough to view and create apps, but their history is lost at each restart.',
   };
 }
 

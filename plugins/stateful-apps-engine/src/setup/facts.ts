@@ -125,7 +125,7 @@ export interface SetupFacts {
   clusters: SetupClusterFacts[];
   database: {
     failure?: SetupFailure;
-    kind?: 'memory' | 'file' | 'server';
+    kind?: 'temporary' | 'file' | 'server';
   };
   /** Absent if backups are disabled. */
   store?: { location: string; failure?: SetupFailure; warnings: string[] };

@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { openFileDatabase } from '../../__testUtils__/openFileDatabase';
-import { freeBytes, isInMemory } from './openDatabase';
+import { freeBytes, isTemporary } from './openDatabase';
 
 const MIB = 1024 ** 2;
 
@@ -21,7 +21,7 @@ describe('the free space of a database', () => {
       expect(await freeBytes(knex)).toBe(3 * MIB);
       await knex('copies').delete();
       expect(await freeBytes(knex)).toBeGreaterThan(4 * MIB);
-      expect(await isInMemory(knex)).toBe(false);
+      expect(await isTemporary(knex)).toBe(false);
     } finally {
       await close();
     }
@@ -30,6 +30,6 @@ describe('the free space of a database', () => {
   it('is unknown for an in-memory database', async () => {
     const knex = await databases.init('SQLITE_3');
     expect(await freeBytes(knex)).toBeUndefined();
-    expect(await isInMemory(knex)).toBe(true);
+    expect(await isTemporary(knex)).toBe(true);
   });
 });

@@ -5,7 +5,7 @@ import { connect, createServer } from 'node:net';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { Teardown } from '../Teardown';
 import { discardSilentConnections } from './discardSilentConnections';
-import { openDatabase } from './openDatabase';
+import { isTemporary, openDatabase } from './openDatabase';
 import { StartupRetry } from './StartupRetry';
 
 jest.setTimeout(60_000);
@@ -18,6 +18,21 @@ const postgres = databases
 const logger = mockServices.logger.mock();
 const open = knex =>
   openDatabase(mockServices.database({ knex, migrations: { skip: false } }));
+
+(postgres ? it : it.skip)(
+  "PostgreSQL is temporary only in the directory of Backstage's embedded server",
+  async () => {
+    const knex = await databases.init(postgres!);
+    expect(await isTemporary(knex)).toBe(false);
+    await knex.transaction(async session => {
+      // A temporary view takes precedence over the system's.
+      await session.raw(
+        "create temp view pg_settings as select 'data_directory' as name, '/tmp/backstage-dev-db-a1b2c3' as setting",
+      );
+      expect(await isTemporary(session)).toBe(true);
+    });
+  },
+);
 
 describe.each(databases.eachSupportedId())('the database on %s', id => {
   it('opens after a later release, unless its migration is incompatible', async () => {

@@ -25,7 +25,7 @@ function settingsOf(repair) {
     statefulApps: { repair: { enabled: true, backupKey: OLD_KEY, ...repair } },
   };
   return readRepairSettings(mockServices.rootConfig({ data }), {
-    isDatabaseInMemory: false,
+    isDatabaseTemporary: false,
   });
 }
 

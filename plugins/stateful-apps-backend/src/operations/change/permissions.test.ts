@@ -48,7 +48,7 @@ it.each([
             },
           },
         }),
-        { isDatabaseInMemory: false },
+        { isDatabaseTemporary: false },
       ),
       auth: mockServices.auth(),
       inputs: { inputsOf: () => inputs },
