@@ -177,7 +177,7 @@ export class AppProber {
     const canWait =
       this.#isHealthy &&
       this.#tools.viewers.has(this.ref) &&
-      isRoutine(probe, this.probes);
+      isRoutine(probe, this.probes.get(probe.podUid));
     return canWait ? ACTIVE_PROBE_INTERVAL_MS : 0;
   }
 

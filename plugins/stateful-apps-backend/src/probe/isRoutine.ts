@@ -4,16 +4,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { isShort, Probe } from './probeTargets';
 
 /**
- * Whether a probe shows only that a follower keeps up with its leader, which
- * cannot change a status.
- *
- * @param earlier - The app's probes before this one, by pod UID.
+ * Whether a probe shows only that a follower still hears its leader, which
+ * cannot change a status. The leader's probe shows how far a follower lags.
  */
-export function isRoutine(
-  probe: Probe,
-  earlier: ReadonlyMap<string, Probe>,
-): boolean {
-  const previous = earlier.get(probe.podUid);
+export function isRoutine(probe: Probe, previous: Probe | undefined): boolean {
   if (probe.kind !== 'consul' || previous?.kind !== 'consul') return false;
   const {
     state,
@@ -24,15 +18,9 @@ export function isRoutine(
     isShort(probe) &&
     state === 'Follower' &&
     lastContactMs <= THRESHOLDS.leaderContact &&
-    [...earlier.values()].flatMap(indexesIn).every(it => it <= lastLogIndex) &&
+    lastLogIndex >= (previous.raft?.lastLogIndex ?? Infinity) &&
     isDeepStrictEqual(withoutProgress(probe), withoutProgress(previous))
   );
-}
-
-function indexesIn(probe: Probe): number[] {
-  if (probe.kind !== 'consul') return [];
-  const confirmed = probe.confirmed?.servers.map(it => it.lastIndex ?? 0) ?? [];
-  return [probe.raft?.lastLogIndex ?? 0, ...confirmed];
 }
 
 /** A short probe has already compared the Raft state, term and peers. */

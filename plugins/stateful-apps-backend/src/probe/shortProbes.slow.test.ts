@@ -129,7 +129,7 @@ describe('short probes of a practice cluster', () => {
     it.each<[string, Edit]>([
       ['hears no leader', it => (it.Stats.raft.last_contact = '3.5s')],
       ['never heard one', it => (it.Stats.raft.last_contact = 'never')],
-      ['lacks entries', it => (it.Stats.raft.last_log_index = '1')],
+      ['has lost entries', it => (it.Stats.raft.last_log_index = '1')],
       ['has another configuration', it => (it.DebugConfig.LeaveOnTerm = null)],
     ])('are assessed at once if a follower %s', async (_, edit) => {
       edits[SELF] = edit;
