@@ -19,9 +19,8 @@ const logger = mockServices.logger.mock();
 const open = knex =>
   openDatabase(mockServices.database({ knex, migrations: { skip: false } }));
 
-(postgres ? it : it.skip)(
-  "PostgreSQL is temporary only in the directory of Backstage's embedded server",
-  async () => {
+(postgres ? describe : describe.skip)('PostgreSQL', () => {
+  it("is temporary only in the directory of Backstage's embedded server", async () => {
     const knex = await databases.init(postgres!);
     expect(await isTemporary(knex)).toBe(false);
     await knex.transaction(async session => {
@@ -31,8 +30,8 @@ const open = knex =>
       );
       expect(await isTemporary(session)).toBe(true);
     });
-  },
-);
+  });
+});
 
 describe.each(databases.eachSupportedId())('the database on %s', id => {
   it('opens after a later release, unless its migration is incompatible', async () => {
