@@ -108,6 +108,35 @@ async function undo(app: OwnedApp): Promise<RepairRequest> {
   return { ...RESTORE, snapshot: leftoverClaims[0].replacedIn! };
 }
 
+/** Deletes each pod with the event that the plan's steps name, until the StatefulSet is ready. */
+export function followExpectations(
+  app: OwnedApp,
+  steps: Array<{ expects?: string }>,
+): Promise<void> {
+  const [, event] = /the event "(.+?)", delete the pod/.exec(
+    steps.map(it => it.expects).join(),
+  )!;
+  const get = (...args: string[]) =>
+    app.run.kubectl.get(['-n', app.ref.namespace, ...args]);
+  return eventually(300_000, async () => {
+    const events = await get('events', '--field-selector=reason=FailedMount');
+    for (const { metadata } of await get('pods')) {
+      const isMisplaced = events.some(
+        ({ involvedObject, message }: Record<string, any>) =>
+          involvedObject.uid === metadata.uid && message.includes(event),
+      );
+      if (isMisplaced) await app.kubectl('delete', `pod/${metadata.name}`);
+    }
+    await app.kubectl(
+      'rollout',
+      'status',
+      'statefulset',
+      app.ref.name,
+      '--timeout=5s',
+    );
+  });
+}
+
 export async function restoreByCommands(app: OwnedApp): Promise<void> {
   const { steps } = await eventually(
     60_000,
@@ -122,10 +151,16 @@ export async function restoreByCommands(app: OwnedApp): Promise<void> {
     2_000,
   );
   // `set -e` ignores a failure inside an && list.
-  await app.run.kubectl.script(
-    steps.flatMap(it => it.commands).join(' &&\n'),
-    300_000,
-  );
+  const run = (some: typeof steps) =>
+    app.run.kubectl.script(
+      some.flatMap(it => it.commands).join(' &&\n'),
+      300_000,
+    );
+  const settled =
+    steps.findIndex(it => it.action?.type === 'settle-volumes') + 1;
+  await run(steps.slice(0, settled));
+  await followExpectations(app, steps);
+  await run(steps.slice(settled));
   await app.assertNoTrace();
 }
 

@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../settle';
-import { assertHas, chart, RESTORE, saved, write } from './charts';
+import {
+  assertHas,
+  chart,
+  followExpectations,
+  RESTORE,
+  saved,
+  write,
+} from './charts';
 import { OwnedApp } from './OwnedApp';
 
 const SWAP = 2;
@@ -80,16 +87,17 @@ export async function hooksLimited(app: OwnedApp): Promise<void> {
   await app.step("so do the plan's commands", async () => {
     await write(app, 'later');
     await breakFirst(app);
-    const script = await eventually(60_000, async () => {
-      const { steps } = await app.plan(RESTORE);
-      const commands = steps.slice(0, -1).flatMap(it => it.commands);
+    const { script, steps } = await eventually(60_000, async () => {
+      const plan = await app.plan(RESTORE);
+      const commands = plan.steps.slice(0, -1).flatMap(it => it.commands);
       assert.match(commands.join(), /db-0 db-1 db-2 \S+ --grace-period=600/);
-      return commands.join(' &&\n');
+      return { script: commands.join(' &&\n'), steps: plan.steps };
     });
     await app.run.kubectl.script(
       script.replace('--grace-period=600', '--grace-period=10'),
       480_000,
     );
+    await followExpectations(app, steps);
     await app.assertNoTrace();
     await assertHas(app, 'saved');
   });

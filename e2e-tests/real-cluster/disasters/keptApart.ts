@@ -143,7 +143,7 @@ export async function keptApart(app: OwnedApp): Promise<void> {
 /** A replica's new pod gets a node that cannot mount its restored or rescued volume. */
 export async function misplaced(app: OwnedApp): Promise<void> {
   await saved(app, chart({ replicas: 1 }));
-  const assertRescheduled = async (request: RepairRequest): Promise<void> => {
+  const whileMisplacing = async <T>(work: () => Promise<T>): Promise<T> => {
     const home = await app.kubectl(
       'get',
       'pod/db-0',
@@ -161,15 +161,20 @@ export async function misplaced(app: OwnedApp): Promise<void> {
       avoidingReplicas('kubernetes.io/os'),
     );
     await app.apply([blocker]);
-    const [notes] = await Promise.all([
-      app.operate(request),
+    const [result] = await Promise.all([
+      work(),
       bind(app, 'db-0', nodeName).then(() =>
         app.kubectl('delete', 'pod/blocker', '--now'),
       ),
     ]);
-    assert.match(notes, /Deleting pod db-0, which cannot start/);
     await assertHas(app, 'saved');
+    return result;
   };
+  const assertRescheduled = async (request: RepairRequest) =>
+    assert.match(
+      await whileMisplacing(() => app.operate(request)),
+      /Deleting pod db-0, which cannot start/,
+    );
   await app.step('the restore has the pod scheduled again', () =>
     assertRescheduled(RESTORE),
   );
@@ -178,4 +183,11 @@ export async function misplaced(app: OwnedApp): Promise<void> {
     await app.kubectl('delete', `pvc/${claim}`, '--wait=false');
     await assertRescheduled({ repair: 'rescue-claim', claim });
   });
+  await app.step(
+    "the restore's printed steps say how to reschedule it",
+    async () => {
+      await write(app, 'later');
+      await whileMisplacing(() => restoreByCommands(app));
+    },
+  );
 }

@@ -14,6 +14,10 @@ import { OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { snapshotFile } from './consulCommands';
 
+/** The scheduler can overlook the node affinity of a reserved volume. A run deletes such a pod itself. */
+export const IF_MISPLACED =
+  'If a pod stays Pending with the event "NodeAffinity check failed", delete the pod and keep its PVCs.';
+
 /**
  * Waits until all Consul servers are up-to-date voters, or until all pods of
  * another app are ready.

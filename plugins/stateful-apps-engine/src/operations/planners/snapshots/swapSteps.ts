@@ -18,6 +18,7 @@ import {
   restoredMetadata,
 } from '../../steps/objects/swapClaims';
 import { VolumeChange, volumePatch } from '../../steps/writes/requests';
+import { IF_MISPLACED } from '../shared/steps';
 import { GRACE_LIMIT_SECONDS, limitedPods } from './graceLimit';
 import { withAppResources } from './staging';
 
@@ -322,8 +323,7 @@ export function swapSteps(
             : []),
         ].join(' && '),
       ),
-      expects:
-        'All volumes are Bound. A policy is restored only then, because Delete destroys a released volume.',
+      expects: `All volumes are Bound. A policy is restored only then, because Delete destroys a released volume. ${IF_MISPLACED}`,
       action: { type: 'settle-volumes', swaps },
     },
   ];

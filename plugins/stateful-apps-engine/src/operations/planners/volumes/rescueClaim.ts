@@ -23,7 +23,11 @@ import {
   whyVolumeDoesNotFit,
 } from '../shared/claimGuards';
 import { transferLeadershipSteps } from '../shared/leadershipTransfer';
-import { awaitHealthyStep, deletePodsStep } from '../shared/steps';
+import {
+  awaitHealthyStep,
+  deletePodsStep,
+  IF_MISPLACED,
+} from '../shared/steps';
 
 interface Rescue {
   claim: ClaimFacts;
@@ -152,8 +156,7 @@ function rescheduleStep(
       commands: [
         shellCommand`kubectl -n ${namespace} get events --field-selector ${`involvedObject.name=${pod},reason=FailedMount`}`,
       ],
-      expects:
-        'No new event. If the pod stays Pending with "NodeAffinity check failed", delete the pod and keep its PVCs.',
+      expects: `No new event. ${IF_MISPLACED}`,
       action: { type: 'reschedule-pod', pod, volumes },
     },
   ];
