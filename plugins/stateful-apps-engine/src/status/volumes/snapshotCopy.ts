@@ -45,8 +45,14 @@ function findFailure(
   const progressAt = Math.max(
     ...events.filter(it => PROGRESS.includes(it.reason)).map(lastSeen),
   );
+  // The pod is created before its PVCs, so the scheduler can miss one that exists by now.
+  const isOutdated = ({ message }: EventFacts) =>
+    claims.some(({ name }) => message.includes(`"${name}" not found`));
   const warnings = events.filter(
-    it => it.type === 'Warning' && !WAITS_FOR_CLAIMS.test(it.message),
+    it =>
+      it.type === 'Warning' &&
+      !WAITS_FOR_CLAIMS.test(it.message) &&
+      !isOutdated(it),
   );
   const since = Math.max(progressAt, now - CURRENT_MS);
   if (!warnings.some(it => lastSeen(it) > since)) return undefined;

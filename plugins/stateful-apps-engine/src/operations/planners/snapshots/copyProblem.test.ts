@@ -6,6 +6,10 @@ import { withSnapshots } from '../../__testUtils__/withSnapshots';
 
 type Report = [secondsAgo: number, reason: string, message?: string];
 
+const missing = (claim: string): Report[] => [
+  [5, 'FailedScheduling', `persistentvolumeclaim "${claim}" not found`],
+];
+
 const NO_SLEEP =
   'Error: failed to create containerd task: exec: "sleep": executable file not found in $PATH';
 
@@ -47,6 +51,7 @@ it.each<[string, Report[]]>([
     ],
   ],
   ['Insufficient memory', [[5, 'FailedScheduling', '3 Insufficient memory.']]],
+  ['web-copy-logs', missing('web-copy-logs')],
   ['no space left', [[5, 'ProvisioningFailed', 'no space left']]],
 ])('reports a copy that does not run, with "%s"', (cause, reports) => {
   expect(problemAfter(reports)).toContain(cause);
@@ -57,6 +62,7 @@ it.each<[string, Report[]]>([
     'waits for its PVC',
     [[5, 'FailedScheduling', 'waiting for ephemeral volume controller']],
   ],
+  ['was created just before its PVC', missing('web-copy-www')],
   ['is being filled', [[5, 'ProvisioningFailed', 'restore in progress']]],
   [
     'has started since',
