@@ -10,7 +10,7 @@ import {
   StatefulSetFacts,
 } from '../../common';
 import { AssessContext } from '../context';
-import { lastSeen, newest, quoteDriver } from '../waits/events';
+import { lastSeen, missingClaimIn, newest, quoteDriver } from '../waits/events';
 import { findClaimWait } from '../waits/findWait';
 
 /** Kubernetes repeats a warning at least every five minutes while its cause lasts. */
@@ -47,7 +47,7 @@ function findFailure(
   );
   // The pod is created before its PVCs, so the scheduler can miss one that exists by now.
   const isOutdated = ({ message }: EventFacts) =>
-    claims.some(({ name }) => message.includes(`"${name}" not found`));
+    claims.some(({ name }) => name === missingClaimIn(message));
   const warnings = events.filter(
     it =>
       it.type === 'Warning' &&

@@ -23,6 +23,11 @@ export function newest(events: readonly EventFacts[]): EventFacts | undefined {
   return [...events].sort((a, b) => rank(a) - rank(b)).at(-1);
 }
 
+/** The PVC that a message of the scheduler reports as missing. */
+export function missingClaimIn(message: string): string | undefined {
+  return /persistentvolumeclaim "([^"]+)" not found/.exec(message)?.[1];
+}
+
 const QUOTE_LENGTH = 240;
 const GRPC_PREFIX = /^.*rpc error: code = \w+ desc = (?=\S)/;
 /** Such as the encoded details that AWS adds after the cause. */

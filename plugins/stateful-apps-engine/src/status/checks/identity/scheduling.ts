@@ -14,6 +14,7 @@ import { drainOf } from '../../placement/nodeDrain';
 import { admits } from '../../placement/placement';
 import { nodesOfVolumes } from '../../placement/scheduler';
 import { THRESHOLDS } from '../../thresholds';
+import { missingClaimIn } from '../../waits/events';
 import { returnMode } from '../consul/memberFailureModes';
 import { IdentityCase, IdentityCheck } from '../IdentityCheck';
 import { KubernetesReason } from '../ReplicaReason';
@@ -183,14 +184,12 @@ function causeOnOwnNode(
   };
 }
 
-const MISSING_CLAIM = /persistentvolumeclaim "([^"]+)" not found/;
-
 /** A missing PVC that a pod template names, and that no StatefulSet creates. */
 function causeInTemplate(
   { context: { set }, slot }: IdentityCase,
   message: string,
 ): OwnCause | undefined {
-  const [, claim] = MISSING_CLAIM.exec(message) ?? [];
+  const claim = missingClaimIn(message);
   if (!claim || claim.endsWith(`-${slot.name}`)) return undefined;
   return {
     // If the template has been corrected, only the outdated pod is at fault.
