@@ -19,7 +19,8 @@ const logger = mockServices.logger.mock();
 const open = knex =>
   openDatabase(mockServices.database({ knex, migrations: { skip: false } }));
 
-(postgres ? describe : describe.skip)('PostgreSQL', () => {
+// This test needs a PostgreSQL server, so it is skipped without one.
+(postgres ? describe : describe.skip)('a server (requires PostgreSQL)', () => {
   it("is temporary only in the directory of Backstage's embedded server", async () => {
     const knex = await databases.init(postgres!);
     expect(await isTemporary(knex)).toBe(false);
