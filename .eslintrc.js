@@ -51,7 +51,7 @@ const ALLOWED_IMPORTS = {
 const LAYERS = {
   common: `model lib members input backups kubernetes fleet views create setup
     operations api entities`,
-  engine: `probe logs status backups forecast operations recommendations create
+  engine: `probe logs status protection backups forecast operations recommendations create
     setup notifications history deletedApps apps actions`,
   'engine/operations': 'facts steps judge planners plan run status',
   'engine/operations/judge': 'prechecks risks dryRuns',
@@ -59,7 +59,8 @@ const LAYERS = {
     restore quorum finish`,
   node: 'gateway service',
   backend: `lib gateway context watch records probe status pods auth history
-    core notifications logs backups deletedApps create operations metrics apps
+    core notifications logs protection consulBackups deletedApps create
+    operations metrics apps
     activity actions setup schema`,
   gateway: 'config apiServer consul http create backup setup repair read',
   scaffolder: 'lib actions',

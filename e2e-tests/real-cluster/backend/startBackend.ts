@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { testKey } from '../../../plugins/stateful-apps-backend/src/backups/repository/__testUtils__/keys';
+import { testKey } from '../../../plugins/stateful-apps-backend/src/consulBackups/repository/__testUtils__/keys';
 import { freePort } from '../../../scripts/lib/ports.mjs';
 import { Accounts } from '../cluster/accounts';
 import { Connection } from '../cluster/connection';

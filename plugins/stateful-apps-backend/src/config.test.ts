@@ -1,8 +1,8 @@
 import { ConfigReader } from '@backstage/config';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { appFolder } from './backups/repository/manifest';
-import { readBackupSettings, whyDisabled } from './backups/settings';
+import { appFolder } from './consulBackups/repository/manifest';
+import { readBackupSettings, whyDisabled } from './protection/settings';
 import { namespacesInDecision } from './create/CreationAccess';
 import { listTargets } from './create/listTargets';
 import { readCreateSettings } from './create/settings';

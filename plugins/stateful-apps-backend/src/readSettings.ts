@@ -4,8 +4,8 @@ import {
   readBackupSettings,
   readIntendedBackups,
   readMustSurvive,
-} from './backups/settings';
-import { readSnapshotSettings } from './backups/snapshotSettings';
+} from './protection/settings';
+import { readSnapshotSettings } from './protection/snapshotSettings';
 import { PluginContext } from './context/createContext';
 import { readCreateSettings } from './create/settings';
 import { isTemporary } from './lib/database/openDatabase';

@@ -1,7 +1,7 @@
 import { AppType } from './auth/AppType';
 import { createAppAccess } from './auth/createAppAccess';
 import { SnapshotOwners } from './auth/SnapshotOwners';
-import { BackupStatuses } from './backups/runs/BackupStatuses';
+import { BackupStatuses } from './protection/scheduler/BackupStatuses';
 import { PluginContext } from './context/createContext';
 import { FeatureContext } from './core/FeatureContext';
 import { DatabaseTimelineStore } from './history/timeline/DatabaseTimelineStore';

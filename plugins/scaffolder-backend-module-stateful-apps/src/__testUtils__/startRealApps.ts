@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { PracticeCluster } from 'practice-cluster';
 /* eslint-disable @backstage/no-relative-monorepo-imports -- The backend does not export its test helpers. */
 import { startChain } from '../../../stateful-apps-backend/src/__testUtils__/startChain';
-import { testKey } from '../../../stateful-apps-backend/src/backups/repository/__testUtils__/keys';
+import { testKey } from '../../../stateful-apps-backend/src/consulBackups/repository/__testUtils__/keys';
 
 /**
  * Starts the backend plugin and its gateway against a practice cluster, and

@@ -11,7 +11,7 @@ jest.setTimeout(180_000);
 
 const SNAPSHOT = join(
   __dirname,
-  '../../../stateful-apps-backend/src/backups/snapshot/__fixtures__/consul-1.14.11.tgz',
+  '../../../stateful-apps-backend/src/consulBackups/archive/__fixtures__/consul-1.14.11.tgz',
 );
 
 /** The key of this test, and a token, a policy, a lock and an address of the uploaded snapshot. */

@@ -31,7 +31,7 @@ import {
   ProxyResponse,
   startPracticeCluster,
 } from 'practice-cluster';
-import { testKey } from '../backups/repository/__testUtils__/keys';
+import { testKey } from '../consulBackups/repository/__testUtils__/keys';
 import { clockServiceRef } from '../lib/clock';
 import { approvalOf } from './approvalOf';
 import { openFileDatabase } from './openFileDatabase';

@@ -1,5 +1,5 @@
-import { BackupRuns } from '../backups/runs/BackupRuns';
-import { BackupStates, setKeyOf } from '../backups/runs/BackupStates';
+import { BackupRuns } from '../protection/scheduler/BackupRuns';
+import { BackupStates, setKeyOf } from '../protection/scheduler/BackupStates';
 import { FeatureContext } from '../core/FeatureContext';
 import { CreateSettings } from '../create/settings';
 import { DeletedApps } from '../deletedApps/DeletedApps';

@@ -9,7 +9,7 @@ import { describedPaths } from '../__testUtils__/openApi';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { testKey } from '../backups/repository/__testUtils__/keys';
+import { testKey } from '../consulBackups/repository/__testUtils__/keys';
 import { app, EVERY_ROUTE, ID, RouteCase } from './__testUtils__/everyRoute';
 
 // Starting a backend takes seconds on a busy machine.

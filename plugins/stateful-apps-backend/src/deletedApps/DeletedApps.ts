@@ -24,7 +24,7 @@ import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { recordKey, wereOwners } from '../status/snapshotRecords';
-import { BackupRepository } from '../backups/types';
+import { BackupRepository } from '../consulBackups/types';
 import { readKubeObject } from '../gateway/kubeObject';
 import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock } from '../lib/clock';

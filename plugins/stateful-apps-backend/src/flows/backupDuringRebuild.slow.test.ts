@@ -1,6 +1,6 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { RepairDriver } from '../__testUtils__/RepairDriver';
-import { testKey } from '../backups/repository/__testUtils__/keys';
+import { testKey } from '../consulBackups/repository/__testUtils__/keys';
 
 // Uses real HTTP to the practice cluster, and minutes of simulated time.
 jest.setTimeout(300_000);

@@ -8,7 +8,7 @@ import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { testKey } from '../backups/repository/__testUtils__/keys';
+import { testKey } from '../consulBackups/repository/__testUtils__/keys';
 import { startExporter } from '../metrics/__testUtils__/startExporter';
 
 jest.setTimeout(120_000);

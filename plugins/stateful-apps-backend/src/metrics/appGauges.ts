@@ -10,7 +10,7 @@ import {
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppOwners } from '../auth/owners';
-import { BackupStatuses } from '../backups/runs/BackupStatuses';
+import { BackupStatuses } from '../protection/scheduler/BackupStatuses';
 import { Clock } from '../lib/clock';
 import { AppRecord, AppStore } from '../status/AppStore';
 import { FleetWatcher } from '../watch/types';

@@ -38,7 +38,7 @@ import {
 import { assessWithClock } from '@stateful-apps/engine/status';
 import { randomUUID } from 'node:crypto';
 import { callerOf } from '../auth/callers';
-import { BackupToRestore, RestoreSource } from '../backups/types';
+import { BackupToRestore, RestoreSource } from '../consulBackups/types';
 import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';

@@ -1,9 +1,9 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { parseCopyImage } from '@stateful-apps/backstage-plugin-common/internal';
 import { RouteTable } from '../auth/RouteTable';
-import { recordStartedCopies } from '../backups/trials/recordStartedCopies';
-import { RestoreTrials } from '../backups/trials/RestoreTrials';
-import { RestoreSource } from '../backups/types';
+import { recordStartedCopies } from '../protection/trials/recordStartedCopies';
+import { RestoreTrials } from '../protection/trials/RestoreTrials';
+import { RestoreSource } from '../consulBackups/types';
 import { PluginContext } from '../context/createContext';
 import { FeatureContext } from '../core/FeatureContext';
 import { CreatedApps } from '../create/CreatedApps';

@@ -16,13 +16,13 @@ import {
 } from '@stateful-apps/engine/setup';
 import { Knex } from 'knex';
 import { AppOwners } from '../auth/owners';
-import { storeError } from '../backups/repository/BackupFiles';
-import { BackupStorage } from '../backups/repository/createBackupStorage';
-import { BackupSettings } from '../backups/settings';
+import { storeError } from '../consulBackups/repository/BackupFiles';
+import { BackupStorage } from '../consulBackups/repository/createBackupStorage';
+import { BackupSettings } from '../protection/settings';
 import {
   readSnapshotSettings,
   SnapshotSettings,
-} from '../backups/snapshotSettings';
+} from '../protection/snapshotSettings';
 import { CreateSettings } from '../create/settings';
 import { mapLimited } from '../lib/async';
 import { isoTime } from '../lib/clock';

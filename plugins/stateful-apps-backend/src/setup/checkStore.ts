@@ -1,7 +1,7 @@
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
-import { storeError } from '../backups/repository/BackupFiles';
+import { storeError } from '../consulBackups/repository/BackupFiles';
 
 /** Writes, reads back and deletes a small file. Throws an error that has the fix. */
 export async function checkStore(

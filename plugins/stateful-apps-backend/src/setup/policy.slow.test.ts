@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { startPracticeCluster } from 'practice-cluster';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { startChain } from '../__testUtils__/startChain';
-import { testKey } from '../backups/repository/__testUtils__/keys';
+import { testKey } from '../consulBackups/repository/__testUtils__/keys';
 
 jest.setTimeout(110_000);
 

@@ -15,11 +15,11 @@ import {
 import {
   readMaxSnapshotBytes,
   readRetention,
-} from '../backups/repository/createBackupStorage';
-import { Keyring } from '../backups/repository/Keyring';
-import { readBackupSettings, readMustSurvive } from '../backups/settings';
-import { readSnapshotRetention } from '../backups/snapshotSettings';
-import { readBackupStore } from '../backups/stores/readBackupStore';
+} from '../consulBackups/repository/createBackupStorage';
+import { Keyring } from '../consulBackups/repository/Keyring';
+import { readBackupSettings, readMustSurvive } from '../protection/settings';
+import { readSnapshotRetention } from '../protection/snapshotSettings';
+import { readBackupStore } from '../consulBackups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
 import { readDuration } from '../lib/durationSettings';
 import { readRepairSettings } from '../lib/repairSettings';

@@ -1,7 +1,7 @@
 import { Config } from '@backstage/config';
 import { overriddenSettings } from '@stateful-apps/backstage-plugin-common/internal';
-import { BackupSettings, scheduleWarnings } from '../backups/settings';
-import { SnapshotSettings } from '../backups/snapshotSettings';
+import { BackupSettings, scheduleWarnings } from '../protection/settings';
+import { SnapshotSettings } from '../protection/snapshotSettings';
 
 /** Settings that have no effect. */
 export function settingWarnings(options: {

@@ -13,7 +13,7 @@ import { startPracticeCluster } from 'practice-cluster';
 import { expectDescribed } from '../__testUtils__/openApi';
 import { openFileDatabase } from '../__testUtils__/openFileDatabase';
 import { BACKUP_KEY } from '../__testUtils__/startChain';
-import { testKey } from '../backups/repository/__testUtils__/keys';
+import { testKey } from '../consulBackups/repository/__testUtils__/keys';
 import { freePort } from '../gateway/__testUtils__/freePort';
 import { statefulAppsPlugin } from '../plugin';
 

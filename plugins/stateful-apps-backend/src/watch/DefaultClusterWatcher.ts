@@ -24,7 +24,7 @@ import { SnapshotWatches } from './SnapshotWatches';
 import { applyEvent } from './store/applyEvent';
 import { DefaultClusterStore } from './store/DefaultClusterStore';
 import { TargetedReads } from './TargetedReads';
-import { ToolWatches } from './tools/ToolWatches';
+import { ToolWatches } from '../protection/tools/ToolWatches';
 import {
   ClusterChange,
   ClusterStore,

@@ -15,7 +15,7 @@ import { Clock, sleep } from '../lib/clock';
 import { readNamespacesByCluster } from '../lib/config';
 import { DefaultClusterWatcher } from './DefaultClusterWatcher';
 import { RetryPolicy } from './RetryPolicy';
-import { readVeleroNamespaces } from './tools/ToolWatches';
+import { readVeleroNamespaces } from '../protection/tools/ToolWatches';
 import {
   ClusterChange,
   FleetWatcher,

@@ -28,8 +28,8 @@ import {
   singleCopies,
   slotsWithData,
 } from '../status/losses/copies';
-import { protectionOf } from '../status/protection/protectionOf';
-import { declaredTool } from '../status/protection/snapshotEvidence';
+import { protectionOf } from '../protection/protectionOf';
+import { declaredTool } from '../protection/snapshotEvidence';
 import { adviseRecreation } from '../status/source/adviseRecreation';
 import { describeSource } from '../status/source/describeSource';
 import { findSource } from '../status/source/findSource';

@@ -25,7 +25,7 @@ import { knownAsOf } from './history/knownAsOf';
 import { lossBefore } from './losses/findLosses';
 import { assessMembers } from './members/assessMembers';
 import { apartView } from './placement/placement';
-import { openLossOf } from './protection/openLoss';
+import { openLossOf } from './losses/openLoss';
 import { assessPatroni } from './replication/patroni';
 import { roleOf } from './replication/roles';
 import { coveringBudgets } from './replication/selectors';

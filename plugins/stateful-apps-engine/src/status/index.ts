@@ -18,9 +18,9 @@ export { takesPods } from './placement/placement';
 export {
   NO_SNAPSHOT_CRDS,
   toolEvidenceLeftMs,
-} from './protection/snapshotEvidence';
-export { toolReportsLeftMs } from './protection/tools/toolReports';
-export { veleroRestores } from './protection/tools/veleroRestores';
+} from '../protection/snapshotEvidence';
+export { toolReportsLeftMs } from '../protection/sources/toolReports';
+export { veleroRestores } from '../protection/sources/velero/restores';
 export * from './records/nextLineage';
 export * from './records/nextMemberRecord';
 export * from './records/nextRaftRecord';

@@ -5,7 +5,7 @@ import {
 } from '@backstage/backend-test-utils';
 import { makeView } from '../../__testUtils__/makeView';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { BackupRuns } from '../../backups/runs/BackupRuns';
+import { BackupRuns } from '../../protection/scheduler/BackupRuns';
 import { openDatabase } from '../../lib/database/openDatabase';
 import { AppStore } from '../../status/AppStore';
 import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';

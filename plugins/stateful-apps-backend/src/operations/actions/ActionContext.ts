@@ -4,7 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { RestoreSource } from '../../backups/types';
+import { RestoreSource } from '../../consulBackups/types';
 import { CreatedApps } from '../../create/CreatedApps';
 import { Clock } from '../../lib/clock';
 import { Recreations } from '../../status/Recreations';

@@ -10,8 +10,8 @@ import {
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
 import { SnapshotState } from '@stateful-apps/engine/backups';
-import { digestSnapshot } from '../../backups/snapshot/contents';
-import { RestoreSource } from '../../backups/types';
+import { digestSnapshot } from '../../consulBackups/archive/contents';
+import { RestoreSource } from '../../consulBackups/types';
 import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext } from './ActionContext';
 import { isOutcomeUnknown, UnfinishedError } from './errors';

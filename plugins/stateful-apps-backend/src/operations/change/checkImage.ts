@@ -1,7 +1,7 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { isPullStuck } from '@stateful-apps/backstage-plugin-common/internal';
 import { podOfAction, readConfigCheck } from '@stateful-apps/engine/operations';
-import { readTemplate } from '../../backups/rehearsal/rehearse';
+import { readTemplate } from '../../consulBackups/rehearsal/rehearse';
 import { sleep } from '../../lib/clock';
 import { containerState } from '../../pods/podObject';
 import { PodStartWait } from '../../pods/PodStartWait';

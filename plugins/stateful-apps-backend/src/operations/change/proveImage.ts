@@ -5,8 +5,8 @@ import {
   readTemplate,
   restoreInScratchPod,
   startScratchPod,
-} from '../../backups/rehearsal/rehearse';
-import { digestSnapshot } from '../../backups/snapshot/contents';
+} from '../../consulBackups/rehearsal/rehearse';
+import { digestSnapshot } from '../../consulBackups/archive/contents';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { errorSentence, mustRetry, openBackup } from '../actions/backupSource';
 import { freePodName } from '../actions/rescuePod';

@@ -6,8 +6,8 @@ import {
   showPodsCommand,
 } from '@stateful-apps/engine/operations';
 import { once } from 'node:events';
-import { digestSnapshot } from '../../backups/snapshot/contents';
-import { RestoreSource } from '../../backups/types';
+import { digestSnapshot } from '../../consulBackups/archive/contents';
+import { RestoreSource } from '../../consulBackups/types';
 import { findLeader } from '../actions/backupSource';
 import {
   checkRestorePath,

@@ -7,8 +7,8 @@ import {
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { planWithoutSteps } from '@stateful-apps/engine/operations';
 import { once } from 'node:events';
-import { digestSnapshot } from '../../backups/snapshot/contents';
-import { RestoreSource } from '../../backups/types';
+import { digestSnapshot } from '../../consulBackups/archive/contents';
+import { RestoreSource } from '../../consulBackups/types';
 import { Clock } from '../../lib/clock';
 import { describeEmptySelection } from './checkKeys';
 

@@ -13,7 +13,7 @@ import {
 } from '@stateful-apps/engine/backups';
 import chunk from 'lodash/chunk';
 import groupBy from 'lodash/groupBy';
-import { digestSnapshot } from '../../backups/snapshot/contents';
+import { digestSnapshot } from '../../consulBackups/archive/contents';
 import { ActionContext } from '../actions/ActionContext';
 import {
   digestLive,

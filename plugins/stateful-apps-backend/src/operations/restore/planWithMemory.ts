@@ -15,7 +15,7 @@ import {
   withMemoryCheck,
 } from '@stateful-apps/engine/operations';
 import { isDeepStrictEqual } from 'node:util';
-import { BackupToRestore } from '../../backups/types';
+import { BackupToRestore } from '../../consulBackups/types';
 import { readMemory } from '../actions/requireMemory';
 import { currentServers } from '../actions/servers';
 import { RepairJournal } from '../journal/RepairJournal';

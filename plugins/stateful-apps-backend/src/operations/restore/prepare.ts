@@ -3,8 +3,8 @@ import {
   memoryToRestore,
   memoryToWrite,
 } from '@stateful-apps/engine/operations';
-import { BadBackupFileError } from '../../backups/repository/BackupFiles';
-import { InvalidSnapshotError } from '../../backups/snapshot/archive';
+import { BadBackupFileError } from '../../consulBackups/repository/BackupFiles';
+import { InvalidSnapshotError } from '../../consulBackups/archive/archive';
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import {

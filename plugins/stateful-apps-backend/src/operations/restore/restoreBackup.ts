@@ -4,7 +4,7 @@ import {
   findLeftovers,
   oomKilledSince,
 } from '@stateful-apps/engine/operations';
-import { readKeys } from '../../backups/snapshot/contents';
+import { readKeys } from '../../consulBackups/archive/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import {

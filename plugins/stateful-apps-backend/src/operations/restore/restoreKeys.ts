@@ -5,7 +5,7 @@ import {
   listSome,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
-import { readKeys } from '../../backups/snapshot/contents';
+import { readKeys } from '../../consulBackups/archive/contents';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import {
   digestLive,

@@ -2,7 +2,7 @@ import { InputError } from '@backstage/errors';
 import { KeySelection } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { compareRestored } from '@stateful-apps/engine/backups';
-import { RESTORED_KEY } from '../../backups/diffSnapshots';
+import { RESTORED_KEY } from '../../consulBackups/diffSnapshots';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import {
   digestLive,

@@ -5,12 +5,12 @@ import {
   shellCommand,
 } from '../../common';
 import { evidence } from '../../status/evidence';
-import { hasLostData } from '../../status/protection/openLoss';
+import { hasLostData } from '../../status/losses/openLoss';
 import {
   annotatedSchedule,
   protectionOf,
   whyNotSchedulable,
-} from '../../status/protection/protectionOf';
+} from '../../protection/protectionOf';
 import { AdviceCase, AdviceCheck, AdviceFinding } from '../AdviceCheck';
 import { execConsul } from '../consul/execConsul';
 

@@ -1,7 +1,7 @@
 import { acceptLossCommand } from '../../status/acceptedLoss';
 import { isLive } from '../../status/contextQueries';
 import { findLosses } from '../../status/losses/findLosses';
-import { describeLosses } from '../../status/protection/describeLosses';
+import { describeLosses } from '../../status/losses/describeLosses';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** A replica's PVC is gone or was replaced by an empty one, which its pod's readiness does not show. */

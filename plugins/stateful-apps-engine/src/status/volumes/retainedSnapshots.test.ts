@@ -2,7 +2,7 @@ import { loadFixture, withSnapshots } from '../../testUtils';
 import { projectObject, SNAPSHOT_KEYS } from '../../common';
 import { scheduledSets } from '../../operations/planners/snapshots/scheduledSets';
 import { createContext } from '../createContext';
-import { toolEvidence } from '../protection/snapshotEvidence';
+import { toolEvidence } from '../../protection/snapshotEvidence';
 import { retainedSetsView } from './importCommands';
 import { findRetained, nameRetained } from './retainedSnapshots';
 import { snapshotsView } from './snapshots';

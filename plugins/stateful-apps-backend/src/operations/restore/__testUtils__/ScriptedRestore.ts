@@ -5,7 +5,7 @@ import {
   streamOf,
   TestRecord,
 } from '../../../__testUtils__/snapshots';
-import { inspectSnapshot } from '../../../backups/snapshot/inspectSnapshot';
+import { inspectSnapshot } from '../../../consulBackups/archive/inspectSnapshot';
 import { performAction } from '../../execute/perform';
 import { presentRun } from '../../journal/restricted';
 

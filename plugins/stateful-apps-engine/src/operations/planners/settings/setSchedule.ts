@@ -8,13 +8,13 @@ import {
   quote,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
-import { describeRetained } from '../../../status/protection/describeRetention';
+import { describeRetained } from '../../../protection/describeRetention';
 import {
   needsAtomicCopy,
   NOT_ATOMIC,
   whyMaybeNotOnClaims,
-} from '../../../status/protection/doubts';
-import { appData } from '../../../status/protection/snapshotEvidence';
+} from '../../../protection/doubts';
+import { appData } from '../../../protection/snapshotEvidence';
 import {
   snapshotClassFor,
   snapshotsView,

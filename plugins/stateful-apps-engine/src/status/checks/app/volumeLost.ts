@@ -1,7 +1,7 @@
 import { acceptLossCommand } from '../../acceptedLoss';
 import { alarmingLosses, mayBeCopied } from '../../losses/findLosses';
-import { describeLosses } from '../../protection/describeLosses';
-import { newestOf } from '../../protection/openLoss';
+import { describeLosses } from '../../losses/describeLosses';
+import { newestOf } from '../../losses/openLoss';
 import { AppCheck } from '../AppCheck';
 
 /** The pods of an app are ready without its data too. */
