@@ -175,6 +175,8 @@ export * from './kubernetes/storageDrivers';
 /** @internal */
 export * from './kubernetes/veleroScope';
 /** @internal */
+export * from './kubernetes/bucketLocation';
+/** @internal */
 export * from './lib/appUid';
 /** @internal */
 export * from './lib/connectCommand';
