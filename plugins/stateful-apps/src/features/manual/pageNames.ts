@@ -24,6 +24,7 @@ export const PAGE_NAMES = [
   'support',
   'troubleshooting',
   'volumes',
+  'without-snapshots',
 ] as const;
 
 export type PageName = (typeof PAGE_NAMES)[number];

@@ -20,6 +20,7 @@ import snapshots from './snapshots.md';
 import support from './support.md';
 import troubleshooting from './troubleshooting.md';
 import volumes from './volumes.md';
+import withoutSnapshots from './without-snapshots.md';
 
 /**
  * The pages that ship with the plugin, as URLs of static assets. The files are
@@ -48,4 +49,5 @@ export const PAGES: Record<PageName, string> = {
   support,
   troubleshooting,
   volumes,
+  'without-snapshots': withoutSnapshots,
 };
