@@ -104,14 +104,26 @@ export function readSchedule(
   return toSchedule(textOf(value) ?? JSON.stringify(value), 'config');
 }
 
+/** The losses in a list or a text, in any case, also as plurals. */
+export function parseLosses(value: JsonValue | undefined): {
+  losses: LossKind[];
+  isValid: boolean;
+} {
+  const names = splitNames([value].flat().join().toLowerCase()).map(it =>
+    it.replace(/s$/, ''),
+  );
+  const losses = LOSS_KINDS.filter(it => names.includes(it));
+  const isValid = losses.length > 0 && losses.length === new Set(names).size;
+  return { losses, isValid };
+}
+
 /** @throws if it names an unknown loss. */
 export function readMustSurvive(config: Config): LossKind[] | undefined {
   const key = 'statefulApps.protection.mustSurvive';
   const value = config.getOptional(key);
   if (value === undefined) return undefined;
-  const names = splitNames([value].flat().join().toLowerCase());
-  const known = LOSS_KINDS.filter(it => names.includes(it));
-  if (known.length > 0 && known.length === new Set(names).size) return known;
+  const { losses, isValid } = parseLosses(value);
+  if (isValid) return losses;
   throw new Error(
     `${key} is ${JSON.stringify(value)}. Use one or more of ${LOSS_KINDS.join(', ')}.`,
   );

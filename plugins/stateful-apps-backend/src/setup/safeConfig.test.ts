@@ -2,6 +2,7 @@ import { ConfigReader } from '@backstage/config';
 import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { parse } from 'yaml';
 import { readNotificationSettings } from '../notifications/createNotifications';
+import { readMustSurvive } from '../protection/settings';
 import { safeConfig } from './safeConfig';
 
 async function failed(settings: string, others = '{}') {
@@ -35,8 +36,6 @@ it.each([
   ['rehearsal: { retention: { last: 500 } }', 'backup-retention'],
   ['watch: { clusters: [{ name: a }], namespaces: b }', 'plugin'],
   ['statefulApps: {}', 'plugin'],
-  ['protection: { mustSurvive: [zone] }', 'protection'],
-  ['protection: { mustSurvive: "PVC, node" }', ''],
   // Several settings could be meant.
   ['retention: 90d', 'backup-retention snapshot-retention history-retention'],
   [
@@ -48,6 +47,8 @@ it.each([
   // These are no misplaced limits.
   ['later: { last: 1 }, backups: { compression: true }', ''],
   ['clusters: [{ name: a, region: b }]', ''],
+  ['backups: { store: { copyLocaton: node } }', ''],
+  ['backups: { copyLocation: node }', ''],
   ['backups: { enabled: false, rehearsal: { enabled: true } }', ''],
   ['defaultLabels: { access: a, accountId: b, retention: c }', ''],
   ['ownership: { namespaces: { watch: [a], history: b } }', ''],
@@ -90,5 +91,23 @@ it.each([
       isEnabled,
     });
     expect(boundary.faults).toMatchObject([{ feature: 'notifications' }]);
+  },
+);
+
+it.each([
+  [{ mustSurvive: ['cluster', 'zone'] }, 'pvc node cluster', 1],
+  [{ mustSurvive: ['pvc', 'nod'] }, 'pvc node', 1],
+  [{ mustSurvive: [] }, 'pvc node', 1],
+  ['cluster', 'pvc node', 1],
+  [{ mustSurvive: ' Cluster; PVCs, pvc' }, 'pvc cluster', 0],
+  [{ mustSurvive: ['pvc'] }, 'pvc', 0],
+])(
+  'with the protection %j, requires %s',
+  async (protection, losses, faults) => {
+    const config = new ConfigReader({ statefulApps: { protection } });
+    const boundary = new FaultBoundary({ config, logger: { error() {} } });
+    const safe = await safeConfig(config, boundary);
+    expect(readMustSurvive(safe)?.join(' ')).toBe(losses);
+    expect(boundary.faults).toHaveLength(faults);
   },
 );

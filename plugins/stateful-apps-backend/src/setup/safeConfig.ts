@@ -3,6 +3,7 @@ import { Config, ConfigReader } from '@backstage/config';
 import { JsonObject } from '@backstage/types';
 import { AppOptions } from '@stateful-apps/backstage-plugin-common';
 import {
+  DEFAULT_LOSSES,
   defaultsFor,
   FaultBoundary,
   Feature,
@@ -17,7 +18,11 @@ import {
   readRetention,
 } from '../consulBackups/repository/createBackupStorage';
 import { Keyring } from '../consulBackups/repository/Keyring';
-import { readBackupSettings, readMustSurvive } from '../protection/settings';
+import {
+  parseLosses,
+  readBackupSettings,
+  readMustSurvive,
+} from '../protection/settings';
 import { readSnapshotRetention } from '../protection/snapshotSettings';
 import { readBackupStore } from '../consulBackups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
@@ -130,7 +135,7 @@ const SECTIONS: readonly Section[] = [
       requireContent(config, 'backups.store');
       readBackupStore(config);
     },
-    limits: /^backups(\.enabled|\.store.*)?$/,
+    limits: /^backups(\.enabled|\.store(?!\.copyLocation).*)?$/,
     closed: () => ({ backups: {} }),
   },
   {
@@ -143,7 +148,14 @@ const SECTIONS: readonly Section[] = [
   {
     feature: 'protection',
     read: readMustSurvive,
-    closed: () => ({ protection: {} }),
+    closed: ({ protection }) => ({
+      protection: {
+        mustSurvive: [
+          ...DEFAULT_LOSSES,
+          ...parseLosses((protection as JsonObject)?.mustSurvive).losses,
+        ],
+      },
+    }),
   },
   {
     feature: 'backup-retention',

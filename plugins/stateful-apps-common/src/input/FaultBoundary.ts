@@ -17,7 +17,8 @@ export const FAULT_EFFECTS = {
   'snapshot-retention': 'No scheduled snapshot expires',
   'history-retention': 'No history expires',
   notifications: 'Notifications use their default settings',
-  protection: 'Protection requires only its default losses',
+  protection:
+    'Protection requires its default losses, and the valid ones that you list',
   catalog: 'Components and templates in the catalog are not updated',
 } as const;
 
