@@ -224,6 +224,8 @@ export interface Config {
             type?: 'local';
             /** An absolute path. It must be persistent, and shared by all backend replicas. */
             directory?: string;
+            /** Where the store is, also a module's: on a `node` of the apps' cluster, elsewhere in its `storage`, or `remote` from it. Default: unknown, so Consul is not Protected. */
+            copyLocation?: string;
           }
         | {
             type: 'awsS3';
@@ -235,6 +237,8 @@ export interface Config {
             region?: string;
             /** URL of an S3-compatible service. Default: AWS. */
             endpoint?: string;
+            /** Where the bucket is: `node`, `storage` or `remote`. Default: `remote` for AWS and public host names, otherwise unknown. */
+            copyLocation?: string;
             /** Puts the bucket name in the path instead of the host name. Default: `false`. */
             s3ForcePathStyle?: boolean;
             /** Server-side encryption, in addition to age. Default: the bucket's setting. */

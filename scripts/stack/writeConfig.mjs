@@ -99,7 +99,8 @@ function backupsConfig(clusters) {
     keys: [key],
     // The tutorial starts with an unprotected Consul.
     schedule: 'off',
-    store: { type: 'local', directory },
+    // The directory is on this host, outside the practice cluster.
+    store: { type: 'local', directory, copyLocation: 'remote' },
     clusters: backedUp.map(({ name, backup }) => ({
       name,
       namespaces: backup.namespaces,

@@ -106,7 +106,7 @@ test('enables backups only for clusters with a backup token', () => {
     enabled: true,
     keys: ['k'],
     schedule: 'off',
-    store: { type: 'local', directory: 'd' },
+    store: { type: 'local', directory: 'd', copyLocation: 'remote' },
     clusters: [
       { name: 'practice', namespaces: ['lab'], serviceAccountToken: 'b' },
     ],

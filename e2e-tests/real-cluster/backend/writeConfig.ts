@@ -176,7 +176,11 @@ export async function writeConfig(
         enabled: true,
         keys: [settings.backupStore.key],
         schedule: 'off',
-        store: { type: 'local', directory: settings.backupStore.directory },
+        store: {
+          type: 'local',
+          directory: settings.backupStore.directory,
+          copyLocation: 'remote',
+        },
         clusters: [
           {
             name: CLUSTER,

@@ -13,7 +13,10 @@ export interface BackupStore {
   /** Names the store in messages, such as `s3://bucket/prefix`. Must not contain a secret. */
   readonly location: string;
 
-  /** `remote` if the store outlives the clusters whose backups it has. Default: unknown. */
+  /**
+   * Set it only if the store knows where it is: `remote` if it outlives the clusters whose
+   * backups it has. Default: `statefulApps.backups.store.copyLocation`, which can also lower it.
+   */
   readonly copyLocation?: 'storage' | 'remote';
 
   /**

@@ -34,7 +34,11 @@ export async function startRealApps(
     database: { client: 'better-sqlite3', connection: { directory } },
     backups: {
       keys: [testKey(1)],
-      store: { type: 'local', directory: join(directory, 'backups') },
+      store: {
+        type: 'local',
+        directory: join(directory, 'backups'),
+        copyLocation: 'storage',
+      },
       clusters: [
         {
           name: 'practice',

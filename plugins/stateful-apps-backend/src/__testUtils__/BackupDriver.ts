@@ -144,7 +144,11 @@ export class BackupDriver extends PracticeClusterStage {
       consul,
       backups: {
         keys: [testKey(1)],
-        store: { type: 'local', directory: this.directory },
+        store: {
+          type: 'local',
+          directory: this.directory,
+          copyLocation: 'storage',
+        },
         // A schedule starts with a backup, and these tests count their own.
         schedule: 'off',
         ...backups,

@@ -79,3 +79,23 @@ it('prunes no backup on a copy of the database', async () => {
   for (let count = 0; count < 3; count += 1) await stage.backUp();
   expect((await stage.list()).items).toHaveLength(3);
 });
+
+it('takes backups, but reads Unknown, if the location of the store is invalid', async () => {
+  const backups: Record<string, unknown> = { schedule: '6h' };
+  stage = await BackupDriver.start({ backups });
+  await stage.backends[0].stop();
+  backups.store = { directory: stage.directory, copyLocation: 'elsewhere' };
+  const { url } = await stage.addBackend();
+  await stage.backUp();
+  await stage.until(async () =>
+    /backups\.store\.copyLocation/.test((await protection())?.reason),
+  );
+  expect((await protection()).state).toBe('unknown');
+  const { checks } = await stage.during(
+    fetch(`${url}/setup/check`, { method: 'POST' }).then(it => it.json()),
+  );
+  expect(checks.find(it => it.id === 'backup-store')).toMatchObject({
+    status: 'warning',
+    message: expect.stringContaining('copyLocation is "elsewhere"'),
+  });
+});

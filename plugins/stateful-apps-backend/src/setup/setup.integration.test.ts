@@ -90,7 +90,7 @@ describe('the setup check, from the route to the API server', () => {
           enabled: true,
           keys: [testKey(1)],
           schedule: 'off',
-          store: { directory: join(folder, 'backups') },
+          store: { directory: join(folder, 'backups'), copyLocation: 'remote' },
           clusters: write('backup'),
         },
       },

@@ -74,7 +74,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     store: {
       ...keys('type', 'directory', 'bucketName', 'bucketRootPath', 'region'),
       ...keys('endpoint', 's3ForcePathStyle', 'sse', 'maxAttempts'),
-      accountId: true,
+      ...keys('accountId', 'copyLocation'),
       credentials: keys('accessKeyId', 'secretAccessKey'),
     },
   },

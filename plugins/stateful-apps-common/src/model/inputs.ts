@@ -333,6 +333,8 @@ export interface AppInputs extends ToolInputs, SharedFacts {
     lastError?: string;
     /** Where the store is. Absent if unknown. */
     location?: CopyLocation;
+    /** Set if `location` is from `statefulApps.backups.store.copyLocation`. */
+    isLocationStated?: true;
     /** When the oldest backup of this StatefulSet was taken. */
     oldestAt?: string;
     timing?: ProtectionSchedule;

@@ -105,8 +105,9 @@ describe('the other storage settings', () => {
     const settings = { type: ' Local', directory: '/backups/ ' };
     const { store, error } = readBackupStore(configOf({ store: settings }));
     expect([store.location, error]).toEqual(['/backups', undefined]);
-    const config = configOf({ keys: [KEY] });
+    const config = configOf({ keys: [KEY], store: { copyLocation: 'node' } });
     const storage = await createBackupStorage({ config, store });
     expect(storage.storeError).toBeUndefined();
+    expect(storage.storeLocation.location).toBe('node');
   });
 });

@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { Clock } from '../../lib/clock';
 import { readCount, requireRules } from '../../protection/settings';
 import { LocalBackupStore, readBackupStore } from '../stores/readBackupStore';
+import { readCopyLocation, StoreLocation } from '../stores/readCopyLocation';
 import { BackupRepository } from '../types';
 import { BackupFiles } from './BackupFiles';
 import { BackupIndex } from './BackupIndex';
@@ -21,6 +22,7 @@ const KEY = 'statefulApps.backups';
 export interface BackupStorage {
   repository: BackupRepository;
   store: BackupStore;
+  storeLocation: Omit<StoreLocation, 'warning'>;
   /** Set if no store is configured. `store` then serves only to restore earlier backups. */
   storeError?: string;
   /** Problems of the store that concern every app's backups. */
@@ -58,7 +60,9 @@ export async function createBackupStorage(options: {
   const { store, error: storeError } = options.store
     ? { store: options.store, error: undefined }
     : readBackupStore(config);
+  const { warning, ...storeLocation } = readCopyLocation(config, store);
   if (storeError) logger.error(storeError);
+  else if (warning) logger.warn(warning);
 
   const files = new BackupFiles(store, keys);
   const index = new BackupIndex(knex, clock);
@@ -83,9 +87,10 @@ export async function createBackupStorage(options: {
       indexed: () => monitor.indexed(),
     }),
     store,
+    storeLocation,
     storeError,
     storeWarnings: async () =>
-      [await sharing?.warning(), await monitor.describeFound()].filter(
+      [await sharing?.warning(), await monitor.describeFound(), warning].filter(
         it => it !== undefined,
       ),
     fault: async () => storeError ?? sharing?.warning(),

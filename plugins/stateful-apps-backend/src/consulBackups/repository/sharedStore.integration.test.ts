@@ -26,7 +26,10 @@ describe.each(databases.eachSupportedId())('a shared store, %p', id => {
   });
 
   const onLaptop = (settings = {}) =>
-    laptop.start({ ...settings, store: { directory: production.directory } });
+    laptop.start({
+      ...settings,
+      store: { directory: production.directory, copyLocation: 'remote' },
+    });
   const pass = (ms: number) =>
     Promise.all([production.clock.advance(ms), laptop.clock.advance(ms)]);
   /** Saves backups an hour apart, and returns them newest first. */

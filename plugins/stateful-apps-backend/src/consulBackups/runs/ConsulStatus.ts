@@ -9,7 +9,11 @@ import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../status/AppStore';
 import { InputsSource } from '../../status/sources';
 import { BackupStorage } from '../repository/createBackupStorage';
-import { BackupSettings, isActive, scheduleOf } from '../../protection/settings';
+import {
+  BackupSettings,
+  isActive,
+  scheduleOf,
+} from '../../protection/settings';
 import { BackupState } from '../../protection/scheduler/BackupStates';
 import { Reading } from '../../protection/scheduler/BackupStatuses';
 import { isOutdated, timingOf } from '../../protection/scheduler/dueTimes';
@@ -73,7 +77,7 @@ export class ConsulStatus {
         timing: { ...timingOf(schedule), ...(dueAt && { nextAt: dueAt }) },
       }),
       oldestAt: ownBackups(record, stored.backups).at(-1)?.createdAt,
-      location: this.options.storage.store.copyLocation,
+      ...this.options.storage.storeLocation,
       ...(report.isLost && { lastError: 'its file is gone or unreadable' }),
     };
     return { known, report: { ...report, status } };

@@ -22,7 +22,6 @@ const FOLDER_DEPTH = 3;
 /** Stores backups in a directory. A file gets its final name only after it was flushed to disk. */
 export class LocalBackupStore implements BackupStore {
   readonly location: string;
-  readonly copyLocation = 'storage';
 
   constructor(directory: string) {
     this.location = resolve(directory);

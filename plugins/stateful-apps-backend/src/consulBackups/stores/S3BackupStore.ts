@@ -10,6 +10,7 @@ import {
 } from '@aws-sdk/client-s3';
 import { Upload } from '@aws-sdk/lib-storage';
 import { NotFoundError } from '@backstage/errors';
+import { isOutsideCluster } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 
 /** S3 allows 10,000 parts, so this size limits a file to 78 GiB. */
@@ -28,13 +29,10 @@ export interface S3StoreOptions {
   client: S3ClientConfig;
 }
 
-/** The name of a Service, or the backend's own host. */
-const IN_CLUSTER = /^[^.]+$|\.svc(\.|$)|^127\./;
-
 /** Stores backups in a bucket of Amazon S3 or of a compatible service. */
 export class S3BackupStore implements BackupStore {
   readonly location: string;
-  readonly copyLocation: 'storage' | 'remote';
+  readonly copyLocation?: 'remote';
   readonly #client: S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
@@ -45,8 +43,10 @@ export class S3BackupStore implements BackupStore {
     this.#prefix = bucketRootPath && `${bucketRootPath}/`;
     this.#sse = sse;
     this.location = `s3://${bucketName}/${this.#prefix}`;
-    const { hostname = '' } = URL.parse(String(client.endpoint)) ?? {};
-    this.copyLocation = IN_CLUSTER.test(hostname) ? 'storage' : 'remote';
+    // Without an endpoint, the SDK takes one from these variables.
+    const { AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL } = process.env;
+    const endpoint = client.endpoint || AWS_ENDPOINT_URL_S3 || AWS_ENDPOINT_URL;
+    if (isOutsideCluster(endpoint?.toString())) this.copyLocation = 'remote';
     this.#client = new S3Client({
       customUserAgent: 'backstage-stateful-apps',
       requestHandler: { connectionTimeout: 10_000, socketTimeout: 120_000 },

@@ -28,9 +28,20 @@ it.each([
 it.each([
   [undefined, 'remote'],
   ['https://s3.example.com', 'remote'],
-  ['http://minio:9000', 'storage'],
-  ['http://minio.store.svc.cluster.local', 'storage'],
+  ['http://minio:9000', undefined],
+  ['http://minio.minio:9000', undefined],
+  ['http://10.0.0.7:9000', undefined],
+  ['http://minio.store.svc.cluster.local', undefined],
 ])('takes the endpoint %s for %s', (endpoint, location) => {
   const { store } = read({ type: 'awsS3', bucketName: 'backups', endpoint });
   expect(store.copyLocation).toBe(location);
+});
+
+it("does not know where a directory is, or a Service in the SDK's variable", () => {
+  const env = jest.replaceProperty(process, 'env', {
+    AWS_ENDPOINT_URL_S3: 'http://minio:9000',
+  } as any);
+  for (const store of [{}, { type: 'awsS3', bucketName: 'backups' }])
+    expect(read(store).store.copyLocation).toBeUndefined();
+  env.restore();
 });

@@ -71,7 +71,11 @@ export class StorageHarness {
   async start(settings = {}, store = undefined, otherConfig = {}) {
     const backups = {
       keys: [testKey(1)],
-      store: { type: 'local', directory: this.directory },
+      store: {
+        type: 'local',
+        directory: this.directory,
+        copyLocation: 'storage',
+      },
       ...settings,
     };
     const { knex, clock, logger } = this;
