@@ -60,6 +60,7 @@ export async function connect(
       ...['--kubeconfig', kubectl.kubeconfig, '--name', CLUSTER],
       ...['--service-account-namespace', home, '--yes'],
       ...['--backup-store', join(directory, 'backups')],
+      ...(release ? [] : ['--backup-location', 'remote']),
     ],
     { cwd: directory, timeoutMs: 180_000 },
   );

@@ -23,11 +23,23 @@ export function parseStore(value) {
   throw new InstallError(`--backup-store must be ${FORMS}.${google}`);
 }
 
+const hasBackups = ({ clusters }) =>
+  clusters.some(it => it.features.includes('backups'));
+
+/** The user's own config outranks the saved store. */
+const storeOf = (all, backstage) => ({
+  ...all.backupStore,
+  ...backstage.store,
+});
+
 /** Whether backups are chosen, and nothing says where they go. */
-export const lacksStore = ({ clusters, backupStore }, { hasStore }) =>
-  clusters.some(it => it.features.includes('backups')) &&
-  !backupStore &&
-  !hasStore;
+export const lacksStore = (all, { hasStore }) =>
+  hasBackups(all) && !all.backupStore && !hasStore;
+
+/** Whether the choices name another store than the saved ones. */
+export const isStoreChanged = (saved, all) =>
+  JSON.stringify(saved.backupStore ?? null) !==
+  JSON.stringify(all.backupStore ?? null);
 
 export const STORE_QUESTION = `Where are backups stored? It must outlive the backend's container. Enter ${FORMS} (--backup-store):`;
 
@@ -42,8 +54,8 @@ export function requireStore(all, saved, backstage) {
       `Backups have no store, so nothing was changed. Add --backup-store with ${FORMS}. It must outlive the backend's container. If a module or another config file sets the store, add --backup-store ${OWN_STORE}.${saved.keys?.backups && !saved.backupStore ? ` ${COPY_BACKUPS}` : ''}`,
     );
   }
-  if (!all.clusters.some(it => it.features.includes('backups'))) return;
-  const { directory, type } = { ...all.backupStore, ...backstage.store };
+  if (!hasBackups(all)) return;
+  const { directory, type } = storeOf(all, backstage);
   // A variable's value is known only where the backend runs.
   if (
     type !== 'awsS3' &&
@@ -54,4 +66,41 @@ export function requireStore(all, saved, backstage) {
       `The backup directory ${JSON.stringify(directory)} is not absolute, so nothing was changed. Correct statefulApps.backups.store.directory, or the saved --backup-store.`,
     );
   }
+}
+
+const LOCATIONS = `  node     it can be on the same node as a Consul server
+  storage  it is in Consul's cluster, but outlives any one node
+  remote   it is outside that cluster`;
+
+export const LOCATION_QUESTION = `Where is the backup store? Consul is Protected only if its backups survive its nodes.\n${LOCATIONS}\nEnter one of these, or press Enter if you do not know (--backup-location):`;
+
+export const LOCATION_NOTE = `Warning: the backup store's location is not stated. Unless it is a bucket under a public host name, Consul's protection reads Unknown. Run connect with --backup-location and one of these:\n\n${LOCATIONS}`;
+
+/**
+ * The value of `backups.store.copyLocation`.
+ *
+ * @param {string} value
+ * @returns {string}
+ */
+export function parseLocation(value) {
+  const location = value.trim().toLowerCase();
+  if (/^(node|storage|remote)$/.test(location)) return location;
+  throw new InstallError(
+    `--backup-location must be one of these:\n\n${LOCATIONS}`,
+  );
+}
+
+/** Whether backups go to a store whose location the backend may not know. */
+export function lacksLocation(all, backstage) {
+  const { type, endpoint, copyLocation } = storeOf(all, backstage);
+  const isAmazon = /^awsS3$/i.test(type) && !endpoint;
+  return hasBackups(all) && !isAmazon && !copyLocation && !all.backupLocation;
+}
+
+/** The section `backups.store`, as far as `connect` sets it. */
+export function storeSection({ backupStore, backupLocation }) {
+  const store = backupStore === OWN_STORE ? undefined : backupStore;
+  return backupLocation
+    ? { ...store, copyLocation: backupLocation }
+    : (store ?? undefined);
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InstallError, readJson } from '../install/system.mjs';
+import { isStoreChanged } from './backupStore.mjs';
 import { isSameServer } from './listedClusters.mjs';
 import {
   isPattern,
@@ -228,5 +229,8 @@ export function chooseCluster(
     : [...saved.clusters, cluster];
   // `watch` would hide the other clusters, and limit nothing in these.
   const watch = clusters.every(it => it.readAll) ? undefined : saved.watch;
-  return { cluster, previous, all: { ...saved, backupStore, watch, clusters } };
+  const all = { ...saved, backupStore, watch, clusters };
+  // The saved location is a statement about the saved store.
+  if (isStoreChanged(saved, all)) delete all.backupLocation;
+  return { cluster, previous, all };
 }

@@ -1,4 +1,4 @@
-import { OWN_STORE } from './backupStore.mjs';
+import { storeSection } from './backupStore.mjs';
 import { merge } from './configFiles.mjs';
 import { usesAppSecrets } from './grants.mjs';
 import { probedNamespaces } from './namespaces.mjs';
@@ -94,7 +94,7 @@ function pluginCluster(cluster, backstage) {
 
 /** The Backstage config of all saved clusters. It names secrets only as variables. */
 export function buildConfig(all, backstage) {
-  const { clusters, keys = {}, backupStore } = all;
+  const { clusters, keys = {} } = all;
   const enabled = allowsFeatures(all, backstage);
   const section = (feature, account, shared, perCluster) => {
     const chosen = clusters.filter(it => it.features.includes(feature));
@@ -126,7 +126,7 @@ export function buildConfig(all, backstage) {
   });
   const backups = section('backups', 'backup', {
     keys: orNothing(keysOf('backups')),
-    store: backupStore === OWN_STORE ? undefined : (backupStore ?? undefined),
+    store: storeSection(all),
   });
   const schedule = { frequency: { seconds: 10 }, timeout: { seconds: 30 } };
   const setsPermissions =

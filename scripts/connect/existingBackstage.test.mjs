@@ -198,9 +198,9 @@ test('asks each question only if its flag is absent', async t => {
     ];
   };
   assert.deepEqual(
-    await run([], ['EU-1', 'y', '/b', 'ops', '', 'yes']),
+    await run([], ['EU-1', 'y', '/b', 'Remote', 'ops', '', 'yes']),
     await run(
-      '--name eu-1 --read-all --backup-store /b --admin-groups ops --no-enable-permissions --dockerfile'.split(
+      '--name eu-1 --read-all --backup-store /b --backup-location remote --admin-groups ops --no-enable-permissions --dockerfile'.split(
         ' ',
       ),
       [],

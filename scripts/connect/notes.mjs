@@ -1,4 +1,10 @@
-import { COPY_BACKUPS, OWN_STORE } from './backupStore.mjs';
+import {
+  COPY_BACKUPS,
+  isStoreChanged,
+  lacksLocation,
+  LOCATION_NOTE,
+  OWN_STORE,
+} from './backupStore.mjs';
 import { allowsFeatures, isListed, mayHideClusters } from './config.mjs';
 import { BASE_FILE, CONFIG_FILE, isDeployed } from './configFiles.mjs';
 import { isSameServer } from './listedClusters.mjs';
@@ -9,7 +15,7 @@ import {
   probedNamespaces,
 } from './namespaces.mjs';
 import { teamNotes } from './teams.mjs';
-import { hasWrites } from './velero.mjs';
+import { hasWrites, veleroNamespacesOf } from './velero.mjs';
 
 function accessNote(backstage, all) {
   const fix = 'Run connect with --admin-groups <group> --write.';
@@ -152,13 +158,15 @@ export function notesFor({
       "Warning: the feature volumes lets the repair ServiceAccount change every PersistentVolume. Its token's holder can take any tenant's volume.",
     saved.keys?.backups &&
       all.backupStore !== OWN_STORE &&
-      JSON.stringify(saved.backupStore ?? null) !==
-        JSON.stringify(all.backupStore ?? null) &&
+      isStoreChanged(saved, all) &&
       `Warning: the backup store changes. ${
         saved.backupStore || backstage.hasStore
           ? 'Existing backups are not listed until you copy their files to the new store.'
           : COPY_BACKUPS
       }`,
+    lacksLocation(all, backstage) && LOCATION_NOTE,
+    has('velero') &&
+      `If Velero's bucket is behind a Service or a private address, its apps read Unknown until you state where it is:\n\n  kubectl -n ${veleroNamespacesOf(cluster)} annotate backupstoragelocation <name> stateful-apps.io/copy-location=<node, storage or remote>`,
     hasWrites(cluster) &&
       (cluster.skipTLSVerify || cluster.url?.startsWith('http:')) &&
       "Warning: the context does not verify the API server's certificate. Unless the server is on loopback, the gateway then refuses creation, repairs and backups.",

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { InstallError } from '../install/system.mjs';
-import { parseStore } from './backupStore.mjs';
+import { parseLocation, parseStore } from './backupStore.mjs';
 
 export const USAGE = `Usage: node connect.mjs --namespaces <list> [options]
 
@@ -30,6 +30,8 @@ Options that you omit keep their saved values.
   --prometheus <source>   a URL, <namespace>/<service>[:<port>], or none
   --backup-store <store>  required for backups: an absolute directory,
                           s3://<bucket>[/<path>], own (you set it), or none
+  --backup-location <where>    where a directory or a private bucket is: node,
+                          storage (in the cluster), remote (outside), or none
   --[no-]port-forward     lets probes reach Consul with ACLs or mTLS
   --[no-]app-secrets      uses the ACL token and CA of created Consul clusters;
                           default with create
@@ -101,6 +103,7 @@ const OPTIONS = {
   prometheus: text,
   'velero-namespace': text,
   'backup-store': text,
+  'backup-location': text,
   'service-account-namespace': text,
   'port-forward': flag,
   'app-secrets': flag,
@@ -353,6 +356,7 @@ export function readOptions(args) {
         'template-owner',
         name => parseGroups([name], '--template-owner')[0],
       ),
+      backupLocation: given('backup-location', orNone(parseLocation)),
       ownersFromLabels: values['owners-from-labels'],
       enablePermissions: values['enable-permissions'],
       dockerfile: values.dockerfile,

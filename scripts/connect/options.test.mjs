@@ -92,6 +92,7 @@ for (const [args, message] of [
     '--prometheus=https://me:hunter2@p.example.com',
     /^(?!.*hunter2).*no credentials/,
   ],
+  ['--backup-location=volume', /must be one of.*node.*storage.*remote/s],
   ['--backup-store=~/backups', /absolute directory/],
   ['--backup-store=backups', /absolute directory/],
   ['--backup-store=$HOME/backups', /absolute directory/],

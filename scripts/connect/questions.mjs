@@ -1,7 +1,10 @@
 import { ask, InstallError, isYes } from '../install/system.mjs';
 import {
   COPY_BACKUPS,
+  lacksLocation,
   lacksStore,
+  LOCATION_QUESTION,
+  parseLocation,
   parseStore,
   STORE_QUESTION,
 } from './backupStore.mjs';
@@ -90,6 +93,10 @@ export async function askAboutBackstage(
   if (lacksStore(chosen, backstage)) {
     const copy = saved.keys?.backups ? `${COPY_BACKUPS}\n` : '';
     chosen.backupStore = parseStore(await prompt(copy + STORE_QUESTION));
+  }
+  if (lacksLocation(chosen, backstage) && chosen.backupLocation !== null) {
+    const answer = await prompt(LOCATION_QUESTION);
+    if (answer) chosen.backupLocation = parseLocation(answer);
   }
   if (isNew && chosen.accessRules && !backstage.hasAdmins) {
     chosen.adminGroups ??= parseGroups([

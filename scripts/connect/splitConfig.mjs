@@ -30,7 +30,7 @@ function replaces(own, value, path) {
   // A section with only comments is null, and sets nothing.
   if (!isObject(own)) return own !== null;
   // Parts of two stores would name a third place.
-  if (path.at(-1) === 'store')
+  if (path.at(-1) === 'store' && value.type)
     return ['directory', 'bucketName'].some(
       key => (own[key] ?? value[key]) !== value[key],
     );

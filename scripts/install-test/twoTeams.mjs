@@ -238,6 +238,7 @@ async function connect(backstage, { url, kubeconfig, tokens }, folder) {
       '--creators=shop',
       '--owners-from-labels',
       `--backup-store=${folder}/backups`,
+      '--backup-location=remote',
       '--write',
     ],
   );
