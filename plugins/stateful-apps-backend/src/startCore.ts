@@ -14,7 +14,12 @@ import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { readSettings } from './readSettings';
 import { loadHistory } from './records/loadHistory';
 import { AppStore } from './status/AppStore';
+import { RemoteSnapshots } from './status/RemoteSnapshots';
 import { startAssessing } from './status/startAssessing';
+import {
+  readVeleroNamespaces,
+  ToolWatches,
+} from './protection/tools/ToolWatches';
 import { startWatching } from './watch/startWatching';
 
 /** Starts to watch and assess apps. It also creates those parts of features that a status reads or feeds. */
@@ -41,7 +46,11 @@ export async function startCore(
     onObserve: (inputs, view) => recorder.observe(inputs, view),
   });
   const providers = given.memberHealth.list(context.logger);
-  const fleet = startWatching(context, providers);
+  const fleet = startWatching(
+    context,
+    providers,
+    options => new ToolWatches(options, readVeleroNamespaces(context.config)),
+  );
   teardown.add(() =>
     Promise.all([recorder.stop(), fleet.stop(), runStatus.runs.stop()]),
   );
@@ -61,7 +70,11 @@ export async function startCore(
     missesBackups: settings.missesBackups,
   });
   teardown.add(metrics.stop);
-  const snapshotOwners = new SnapshotOwners(parts);
+  const remoteSnapshots = await context.retry.run(() =>
+    RemoteSnapshots.load(parts),
+  );
+  teardown.add(remoteSnapshots.start());
+  const snapshotOwners = new SnapshotOwners({ ...parts, remoteSnapshots });
   const state = startAssessing({
     ...parts,
     ...runStatus,
@@ -74,6 +87,7 @@ export async function startCore(
     ...parts,
     ...state,
     snapshotOwners,
+    remoteSnapshots,
     timelines,
   };
   const memories = [history.history, history.lineages, timelines, table];

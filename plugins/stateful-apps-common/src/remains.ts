@@ -8,6 +8,7 @@ const KINDS = {
   pods: 'Pod',
   snapshots: 'VolumeSnapshot',
   snapshotContents: 'VolumeSnapshotContent',
+  remoteSnapshots: 'The record of remote snapshot',
 } as const;
 
 const CLUSTER_SCOPED = ['volumes', 'snapshotContents'];
@@ -19,12 +20,13 @@ const PLURALS: Record<AppRemains['unknown'][number], string> = {
   pods: 'running pods',
   snapshots: 'VolumeSnapshots',
   snapshotContents: 'retained VolumeSnapshotContents',
+  remoteSnapshots: 'remote snapshots',
   backups: 'backups',
 };
 
-/** Names a Velero Backup and what it has, without a full stop. */
-export function nameRestore({ backup, claims, takenAt }: ToolRestore): string {
-  return `Velero backup ${backup}, with ${listFirst(claims)} from ${takenAt}`;
+/** Names another tool's backup and what it has, without a full stop. */
+export function nameRestore({ source, claims, takenAt }: ToolRestore): string {
+  return `${source}, with ${listFirst(claims)} from ${takenAt}`;
 }
 
 /** One line for each remaining object, and one for all backups. */

@@ -10,14 +10,13 @@ import {
   emptiedByRestore,
   verifiedRebuild,
 } from '@stateful-apps/engine/operations';
+import { reportsLeftMs } from '@stateful-apps/engine/protection';
 import { overviewOf } from '@stateful-apps/engine/recommendations';
 import {
   assessWithClock,
   catchUpLeftMs,
   completedSet,
   nextClaimLosses,
-  toolEvidenceLeftMs,
-  toolReportsLeftMs,
 } from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
 import { CauseReader } from '../probe/CauseReader';
@@ -133,7 +132,7 @@ export class AppAssessor {
         claimLosses: this.sources.claimRecords?.lossesOf(ref),
         restores: this.sources.claimRecords?.restoresOf(ref),
         mustSurvive: this.sources.backups?.mustSurvive,
-        ...watcher.tools.of(set),
+        ...watcher.tools?.of(set),
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),
         ...(rebuild && { rebuild }),
@@ -195,8 +194,7 @@ export class AppAssessor {
           ? VIEWED_LAGGING_MS
           : catchUpLeftMs(context),
       );
-    app.scheduleWithOthers(toolEvidenceLeftMs(context));
-    app.scheduleWithOthers(toolReportsLeftMs(context));
+    app.scheduleWithOthers(reportsLeftMs(context));
     this.sources.causes?.observe(inputs, view);
     return {
       inputs,

@@ -14,6 +14,7 @@ import {
   ProviderProbe,
   resolveNodeAffinity,
   StatefulSetFacts,
+  ToolInputs,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { knownAsOf, nominatedNode } from '@stateful-apps/engine/status';
@@ -67,8 +68,7 @@ export interface AppSources {
     | 'claimLosses'
     | 'restores'
     | 'mustSurvive'
-    | 'velero'
-    | 'cronJob'
+    | keyof ToolInputs
     | 'recovery'
     | 'restoreTrial'
     | 'backups'

@@ -24,7 +24,7 @@ import { SnapshotWatches } from './SnapshotWatches';
 import { applyEvent } from './store/applyEvent';
 import { DefaultClusterStore } from './store/DefaultClusterStore';
 import { TargetedReads } from './TargetedReads';
-import { ToolWatches } from '../protection/tools/ToolWatches';
+import { ToolWatchOptions } from './OptionalWatches';
 import {
   ClusterChange,
   ClusterStore,
@@ -34,6 +34,7 @@ import {
   Random,
   ReflectorOptions,
   StoreEvent,
+  ToolLookup,
   WatchCounters,
   WatchedFreshness,
 } from './types';
@@ -78,8 +79,8 @@ export interface ClusterWatcherOptions {
   namespaces: readonly string[];
   /** Watches only `namespaces`, even with cluster-wide access. */
   isLimited?: boolean;
-  /** The namespaces in which Velero is read. Default: none. */
-  veleroNamespaces?: readonly string[];
+  /** Default: no other backup tool is read. */
+  watchTools?: (options: ToolWatchOptions) => ToolLookup;
   project: Project;
   clock: Clock;
   random: Random;
@@ -94,7 +95,7 @@ type SharedOptions = ClusterWatcherOptions &
 
 /** Watches every resource of one cluster into one store. */
 export class DefaultClusterWatcher implements ClusterWatcher {
-  readonly tools: ToolWatches;
+  readonly tools?: ToolLookup;
   readonly #options: ClusterWatcherOptions;
   readonly #store = new DefaultClusterStore();
   readonly #states = new Map<ResourceName, ReflectorStates>();
@@ -152,13 +153,10 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       ...optional,
       onChange: () => this.#touchAll(undefined),
     });
-    this.tools = new ToolWatches(
-      {
-        ...optional,
-        touch: uids => (uids ? this.#touch(uids) : this.#touchAll(undefined)),
-      },
-      options.veleroNamespaces ?? [],
-    );
+    this.tools = options.watchTools?.({
+      ...optional,
+      touch: uids => (uids ? this.#touch(uids) : this.#touchAll(undefined)),
+    });
     this.#running = Promise.all([
       ...RESOURCE_NAMES.map(name => this.#watch(name)),
       this.#healthCheck.run(this.#stop.signal),
@@ -240,7 +238,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       this.#running,
       this.#targeted.stop(),
       this.#snapshots.ended(),
-      this.tools.ended(),
+      this.tools?.ended(),
     ]);
   }
 

@@ -13,9 +13,11 @@ import {
 import { isDeepStrictEqual } from 'node:util';
 import { Clock, sleep } from '../lib/clock';
 import { readNamespacesByCluster } from '../lib/config';
-import { DefaultClusterWatcher } from './DefaultClusterWatcher';
+import {
+  ClusterWatcherOptions,
+  DefaultClusterWatcher,
+} from './DefaultClusterWatcher';
 import { RetryPolicy } from './RetryPolicy';
-import { readVeleroNamespaces } from '../protection/tools/ToolWatches';
 import {
   ClusterChange,
   FleetWatcher,
@@ -50,6 +52,7 @@ export interface FleetWatcherOptions {
   config: Config;
   random?: Random;
   project?: Project;
+  watchTools?: ClusterWatcherOptions['watchTools'];
 }
 
 /** Watches the clusters of the gateway's list, and keeps up with that list. */
@@ -179,7 +182,6 @@ export class DefaultFleetWatcher implements FleetWatcher {
       cluster: name,
       namespaces: only ?? this.#namespaces.get(name) ?? [],
       isLimited: only !== undefined,
-      veleroNamespaces: readVeleroNamespaces(this.#options.config),
       project: this.#options.project ?? projectObject,
       random: this.#random,
       onChange: change => this.#emit(change),

@@ -1,6 +1,7 @@
 import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { ResourceWatcher, ResourceWatcherOptions } from './ResourceWatcher';
+import { DefaultClusterStore } from './store/DefaultClusterStore';
 import { ReflectorState } from './types';
 
 /** Newly installed CRDs or permissions show up within this time. */
@@ -11,6 +12,14 @@ export interface OptionalWatchOptions {
   optionsOf(
     resource: ResourceName,
   ): Omit<ResourceWatcherOptions, 'resource' | 'onStates'>;
+}
+
+/** What a cluster's watcher gives the watches of other backup tools. */
+export interface ToolWatchOptions extends OptionalWatchOptions {
+  cluster: string;
+  store: DefaultClusterStore;
+  /** Reassesses these StatefulSets, or all. */
+  touch(uids?: string[]): void;
 }
 
 /** Watches that start on first use. A cluster can lack their resources or permissions, which is not logged. */

@@ -4,7 +4,7 @@ import {
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/status';
+import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/protection';
 import { withContent } from './imports';
 import { OptionalWatches, OptionalWatchOptions } from './OptionalWatches';
 import { ClusterStore, ReflectorState } from './types';

@@ -17,8 +17,8 @@ import {
   SnapshotContentFacts,
   SnapshotInputs,
   StatefulSetFacts,
+  ToolCopy,
   ToolInputs,
-  VeleroInputs,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -48,9 +48,8 @@ export type Project = <R extends ResourceName>(
  * One cluster's objects. The returned facts are shared: do not modify them.
  *
  * It has only the pods of StatefulSets and those with a replica's name, the
- * EndpointSlices of headless Services, retained and pre-provisioned
- * VolumeSnapshotContents, and events about StatefulSets, pods and PVCs, at most
- * 200 per object.
+ * EndpointSlices of headless Services, and events about StatefulSets, pods and
+ * PVCs, at most 200 per object.
  */
 export interface ClusterStore {
   get<R extends ResourceName>(
@@ -165,18 +164,24 @@ export interface WatchCounters {
   failures: number;
 }
 
+/** What other backup tools have in one cluster. */
+export interface ToolLookup {
+  of(set: StatefulSetFacts): ToolInputs;
+  /** The copies of PVCs whose app is gone. With `isUnknown`, there may be more. */
+  copiesOf(
+    namespace: string,
+    claims: readonly string[],
+  ): { copies: ToolCopy[]; isUnknown: boolean };
+  /** Resolves once the watches have ended. */
+  ended(): Promise<unknown>;
+}
+
 /** Watches every resource of one cluster. */
 export interface ClusterWatcher {
   readonly cluster: string;
   readonly store: ClusterStore;
   /** The other backup tools. Asking starts their watches. */
-  readonly tools: {
-    of(set: StatefulSetFacts): ToolInputs;
-    velero(
-      namespace: string,
-      claims: readonly string[],
-    ): VeleroInputs | undefined;
-  };
+  readonly tools?: ToolLookup;
   /** One entry for every resource. */
   freshness(scope?: FreshnessScope): WatchedFreshness[];
   /** The namespaces that are watched one by one. Empty with cluster-wide access. */

@@ -126,8 +126,22 @@ export interface CronJobInputs {
   unreadable?: string;
 }
 
+/** What one backup of another tool holds of one PVC. */
+export interface ToolCopy {
+  tool: string;
+  /** The backup with its tool, as the subject of a sentence. */
+  source: string;
+  backup: Pick<ObjectFacts, 'uid' | 'namespace' | 'name'>;
+  claim: { uid: string; name: string };
+  method: VeleroResult['method'];
+  takenAt: string;
+  expiresAt?: string;
+}
+
 /** What other backup tools have of an app. */
 export interface ToolInputs {
+  /** The copies that the fields below prove, of present and of earlier PVCs. */
+  toolCopies?: ToolCopy[];
   /** Absent without Velero, or without the permission to read it. */
   velero?: VeleroInputs;
   /** Absent unless the app's annotation names a CronJob. */

@@ -20,11 +20,53 @@ export const PROTECTION_STATES = [
  */
 export type ProtectionState = (typeof PROTECTION_STATES)[number];
 
+/**
+ * The rule that gave a protection its state. The first that applies wins.
+ *
+ * - `DataLost`: a loss is open.
+ * - `NoData`: no volume holds data.
+ * - `Covered`: current copies cover all data, and survive every loss that they must.
+ * - `ScheduleFailing`, `ToolFailing`: this plugin's schedule, or another tool's, fails.
+ * - `CopyInDoubt`: a copy may not restore, or may lack data.
+ * - `LocationUnknown`: it is unknown which losses a copy survives.
+ * - `ToolUnknown`: another tool may have a copy.
+ * - `CopyUnusable`: the storage cannot restore its snapshots.
+ * - `LocalOnly`: the copies do not survive a loss that they must.
+ * - `Unreadable`: the PVCs or their snapshots cannot be read.
+ * - `RunPending`: the next scheduled run decides.
+ * - `ToolDeclared`: an annotation names a tool that this plugin cannot read.
+ * - `ToolIdle`: another tool is paused, or omits the data.
+ * - `NotSchedulable`: no schedule of this plugin can protect the app.
+ * - `NotScheduled`: a schedule would protect it.
+ *
+ * @public
+ */
+export type ProtectionCode =
+  | 'DataLost'
+  | 'NoData'
+  | 'Covered'
+  | 'ScheduleFailing'
+  | 'ToolFailing'
+  | 'CopyInDoubt'
+  | 'LocationUnknown'
+  | 'ToolUnknown'
+  | 'CopyUnusable'
+  | 'LocalOnly'
+  | 'Unreadable'
+  | 'RunPending'
+  | 'ToolDeclared'
+  | 'ToolIdle'
+  | 'NotSchedulable'
+  | 'NotScheduled';
+
 /** The losses that a copy can survive: of a PVC, its node, its namespace and its cluster. @public */
 export const LOSS_KINDS = ['pvc', 'node', 'namespace', 'cluster'] as const;
 
 /** A loss that a copy can survive. @public */
 export type LossKind = (typeof LOSS_KINDS)[number];
+
+/** The default of `statefulApps.protection.mustSurvive`. @internal */
+export const DEFAULT_LOSSES: readonly LossKind[] = ['pvc', 'node'];
 
 /**
  * Where a copy is stored: with its `volume`, on its volume's `node`, in the
@@ -104,8 +146,10 @@ export interface BackupToolStatus {
   reason?: string;
 }
 
-/** A Velero Backup with a proven copy of lost PVCs, and how to restore it. This plugin never runs the steps. @public */
+/** Another tool's backup with a copy of lost PVCs, and how to restore it. This plugin never runs the steps. @public */
 export interface ToolRestore {
+  /** The backup with its tool, such as `Velero backup nightly-0300`. */
+  source: string;
   backup: string;
   takenAt: string;
   claims: string[];
@@ -117,6 +161,8 @@ export interface ToolRestore {
 /** Whether an app's data can be brought back. Only evidence gives `protected`. @public */
 export interface Protection {
   state: ProtectionState;
+  /** Absent if the app could not be assessed. */
+  code?: ProtectionCode;
   /** The evidence, or what is missing and its fix, in English sentences. */
   reason: string;
   /** When the newest backup or ready snapshot was taken, even a manual one. */
@@ -134,10 +180,12 @@ export interface Protection {
   };
   /** The answers for each PVC with data. Only in an app's view, and only with `survives`. */
   volumes?: ProtectedVolume[];
-  /** Velero's Schedules and the CronJob that apply. Only in an app's view. */
+  /** The other tools' schedules that apply. Only in an app's view. */
   tools?: BackupToolStatus[];
-  /** The Velero Backups with the data of an open loss. Only in an app's view. */
+  /** Other tools' backups with the data of an open loss. Only in an app's view. */
   restores?: ToolRestore[];
+  /** Set if the state is `protected` only by a CronJob's exit code and its owner's statement. */
+  isStated?: true;
   /** Set if the state is `unknown` until a scheduled run has finished. */
   isPending?: true;
   /** Set without `schedule`, if a schedule would protect the app or can be changed. */

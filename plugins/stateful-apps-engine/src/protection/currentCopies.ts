@@ -6,53 +6,13 @@ import {
   Protection,
   SurvivalAnswer,
   SurvivingCopy,
-  VolumeSnapshotFacts,
 } from '../common';
 import { AssessContext } from '../status/context';
-import {
-  snapshotStorage,
-  SURVIVES_NOTHING,
-  survivesAt,
-} from '../status/volumes/snapshotStorage';
-import { Copy, covers } from './Copy';
-import { doubtAbout, whyNotOnClaims } from './doubts';
-import {
-  appData,
-  declaredTool,
-  scheduledEvidence,
-  toolEvidence,
-} from './snapshotEvidence';
-import { toolReports } from './sources/toolReports';
-
-function backupCopies({ set, inputs }: AssessContext): Copy[] {
-  const { isScheduled, error, status, location } = inputs.backups ?? {};
-  if (!isScheduled || error || status?.state !== 'ok') return [];
-  const survives = survivesAt(location ?? 'storage', { namespace: 'yes' });
-  if (!location) survives.cluster.basis = 'assumed';
-  const source = 'Verified backups';
-  return [
-    { of: set.name, isWhole: true, source, takenAt: status.lastAt, survives },
-  ];
-}
-
-function snapshotCopies(context: AssessContext): Copy[] {
-  const copyOf = (snapshot: VolumeSnapshotFacts, source: string): Copy => ({
-    ...snapshotStorage(context, snapshot),
-    of: snapshot.claim!,
-    source,
-    takenAt: snapshot.takenAt,
-    snapshot,
-  });
-  return [
-    ...scheduledEvidence(context).map(it => copyOf(it, 'Scheduled snapshots')),
-    ...toolEvidence(context).map(it =>
-      copyOf(
-        it,
-        `Snapshots by ${it.scheduledSet ? 'snapscheduler' : declaredTool(context)}`,
-      ),
-    ),
-  ];
-}
+import { SURVIVES_NOTHING } from '../status/volumes/snapshotStorage';
+import { appData } from './evidence/appData';
+import { doubtAbout, whyNotOnClaims } from './evidence/doubts';
+import { Copy, covers } from './evidence/Source';
+import { reportsOf } from './reports';
 
 /** From best to worst. */
 const ANSWERS: readonly SurvivalAnswer[] = ['yes', 'unknown', 'no'];
@@ -104,24 +64,21 @@ export const currentCopies = memoize(
   (
     context: AssessContext,
   ): { copies: Copy[] } & Pick<Protection, 'survives' | 'volumes'> => {
-    const backups = backupCopies(context);
-    const reports = toolReports(context);
-    const sources = reports.map(it => it.copies);
-    const copies =
-      backups.length > 0
-        ? [...backups, ...sources.flat().filter(it => it.isWhole)]
-        : [snapshotCopies(context), ...sources].flatMap(it =>
-            withDoubts(context, it),
-          );
+    const reports = reportsOf(context);
+    // Consul is restored from its own backups, whatever else copies its PVCs.
+    const hasOwnBackup = reports.some(it => !it.tool && it.copies[0]?.isWhole);
+    const copies = reports
+      .filter(it => it.isWhole ?? !hasOwnBackup)
+      .flatMap(it => withDoubts(context, it.copies));
     if (copies.length === 0) return { copies };
     const { claims } = appData(context);
     const names =
-      backups.length > 0 || claims.length === 0 ? [context.set.name] : claims;
+      hasOwnBackup || claims.length === 0 ? [context.set.name] : claims;
     const mayBeCopied = (name: string) =>
       reports.some(({ gaps }) =>
         gaps.some(
-          ({ state, isPending, of = name }) =>
-            state === 'unknown' && !isPending && of === name,
+          ({ code, isPending, of = name }) =>
+            code === 'ToolUnknown' && !isPending && of === name,
         ),
       );
     const volumes = names.map((name): ProtectedVolume => ({

@@ -1,7 +1,7 @@
-import { listNames, LOSS_KINDS, LossKind, Protection } from '../common';
+import { listNames, LOSS_KINDS, LossKind, memoize } from '../common';
 import { AssessContext } from '../status/context';
-import { Copy, covers } from './Copy';
 import { bestCopy, currentCopies } from './currentCopies';
+import { Copy, covers, Gap } from './evidence/Source';
 
 const DEFAULT_LOSSES: readonly LossKind[] = ['pvc', 'node'];
 
@@ -38,55 +38,59 @@ function describeLimits(context: AssessContext, subject: string): string {
   return ` ${subject} ${isCertain ? 'are' : 'may be'} lost with ${names}.`;
 }
 
-/** The state that the current copies give, if they cover all data. */
-export function judgeCopies(
-  context: AssessContext,
-): Pick<Protection, 'state' | 'reason'> | undefined {
-  const { copies, volumes } = currentCopies(context);
-  if (!volumes?.every(({ name }) => copies.some(it => covers(it, name))))
-    return undefined;
-  /** The flaw of a PVC's copies, if none of them is free of it. */
-  const flawOf = (key: 'whyUnusable' | 'doubt') =>
-    volumes
-      .map(({ name }) => copies.filter(it => covers(it, name)))
-      .find(own => own.every(it => it[key]))?.[0][key];
-  const required = LOSS_KINDS.filter(it =>
-    (context.inputs.mustSurvive ?? DEFAULT_LOSSES).includes(it),
-  );
-  const cells = required.flatMap(loss =>
-    volumes.map(it => ({
-      loss,
-      ...it[loss],
-      copy: bestCopy(copies, it.name, loss)!,
-    })),
-  );
-  const unusable = flawOf('whyUnusable');
-  if (unusable) return { state: 'unprotected', reason: unusable };
-  const lost = cells.find(it => it.answer === 'no');
-  // No statement about the location helps if a known answer is No.
-  const unknown =
-    lost && lost.basis !== 'assumed'
-      ? undefined
-      : cells.find(it => it.answer === 'unknown');
-  const doubt = flawOf('doubt') ?? unknown?.copy.whyUnknown;
-  if (doubt) return { state: 'unknown', reason: doubt };
-  if (lost) {
-    const { copy, loss } = lost;
-    const [what, fix] = copy.snapshot
-      ? ['snapshots', FIXES[loss]]
-      : ['backups', `Add a backup outside ${nameLoss(loss)}.`];
+type Answer = Pick<Gap, 'code' | 'reason'> & Pick<Copy, 'isStated'>;
+
+/** What the current copies are worth, if they cover all data. */
+export const judgeCopies = memoize(
+  (context: AssessContext): Answer | undefined => {
+    const { copies, volumes } = currentCopies(context);
+    if (!volumes?.every(({ name }) => copies.some(it => covers(it, name))))
+      return undefined;
+    /** The flaw of a PVC's copies, if none of them is free of it. */
+    const flawOf = (key: 'whyUnusable' | 'doubt') =>
+      volumes
+        .map(({ name }) => copies.filter(it => covers(it, name)))
+        .find(own => own.every(it => it[key]))?.[0][key];
+    const required = LOSS_KINDS.filter(it =>
+      (context.inputs.mustSurvive ?? DEFAULT_LOSSES).includes(it),
+    );
+    const cells = required.flatMap(loss =>
+      volumes.map(it => ({
+        loss,
+        ...it[loss],
+        copy: bestCopy(copies, it.name, loss)!,
+      })),
+    );
+    const unusable = flawOf('whyUnusable');
+    if (unusable) return { code: 'CopyUnusable', reason: unusable };
+    const lost = cells.find(it => it.answer === 'no');
+    // No statement about the location helps if a known answer is No.
+    const unknown =
+      lost && lost.basis !== 'assumed'
+        ? undefined
+        : cells.find(it => it.answer === 'unknown');
+    const doubt = flawOf('doubt');
+    if (doubt) return { code: 'CopyInDoubt', reason: doubt };
+    if (unknown?.copy.whyUnknown)
+      return { code: 'LocationUnknown', reason: unknown.copy.whyUnknown };
+    if (lost) {
+      const { copy, loss } = lost;
+      const [what, fix] = copy.snapshot
+        ? ['snapshots', FIXES[loss]]
+        : ['backups', `Add a backup outside ${nameLoss(loss)}.`];
+      return {
+        code: 'LocalOnly',
+        reason: `The ${what} of ${copy.of} ${lostWith(copy, loss)} ${nameLoss(loss, copy.node)}. ${fix}`,
+      };
+    }
+    const sound = copies.filter(it => !it.doubt && !it.whyUnusable);
+    const sources = [...new Set(sound.map(it => it.source))];
+    const summary = sources.length === 1 && sound[0].summary;
     return {
-      state: 'local',
-      reason: `The ${what} of ${copy.of} ${lostWith(copy, loss)} ${nameLoss(loss, copy.node)}. ${fix}`,
+      code: 'Covered',
+      reason: summary
+        ? summary + describeLimits(context, 'The copies')
+        : `${listNames(sources)} cover all data.${describeLimits(context, 'They')}`,
     };
-  }
-  const sound = copies.filter(it => !it.doubt && !it.whyUnusable);
-  const sources = [...new Set(sound.map(it => it.source))];
-  const summary = sources.length === 1 && sound[0].summary;
-  return {
-    state: 'protected',
-    reason: summary
-      ? summary + describeLimits(context, 'The copies')
-      : `${listNames(sources)} cover all data.${describeLimits(context, 'They')}`,
-  };
-}
+  },
+);

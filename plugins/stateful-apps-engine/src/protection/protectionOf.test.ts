@@ -5,10 +5,7 @@ import { advise, overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
 import { singleCopies } from '../status/losses/copies';
-import {
-  NO_SNAPSHOT_CRDS,
-  toolEvidenceLeftMs,
-} from './snapshotEvidence';
+import { NO_SNAPSHOT_CRDS, reportsLeftMs } from '.';
 import { loadFixture } from '../testUtils';
 
 const HOUR = 3_600_000;
@@ -88,6 +85,7 @@ it('shows a declared tool as a statement, which no drain trusts', () => {
   app.snapshots.items = [];
   expect(protection(app)).toEqual({
     state: 'unknown',
+    code: 'ToolDeclared',
     reason: 'Velero is declared, not verified.',
     isSchedulable: true,
   });
@@ -97,10 +95,10 @@ it('shows a declared tool as a statement, which no drain trusts', () => {
 it("counts another tool's snapshots for 25 hours", () => {
   const app = byTool(VELERO);
   expect(protection(app).state).toBe('protected');
-  expect(toolEvidenceLeftMs(createContext(app))).toBe(23 * HOUR);
+  expect(reportsLeftMs(createContext(app))).toBe(23 * HOUR);
   app.now = ago(app, -23);
   expect(protection(app).state).toBe('unknown');
-  expect(toolEvidenceLeftMs(createContext(app))).toBe(Infinity);
+  expect(reportsLeftMs(createContext(app))).toBe(Infinity);
 });
 
 it('counts no snapshot of an earlier PVC by snapscheduler', () => {

@@ -29,7 +29,7 @@ import {
   slotsWithData,
 } from '../status/losses/copies';
 import { protectionOf } from '../protection/protectionOf';
-import { declaredTool } from '../protection/snapshotEvidence';
+import { declaredTool } from '../protection/sources/snapscheduler';
 import { adviseRecreation } from '../status/source/adviseRecreation';
 import { describeSource } from '../status/source/describeSource';
 import { findSource } from '../status/source/findSource';

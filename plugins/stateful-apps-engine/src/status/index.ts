@@ -13,14 +13,9 @@ export { nextHistory } from './history/history';
 export * from './history/knownAsOf';
 export { isReady, isReturning } from './identityState';
 export { nextClaimLosses } from './losses/findLosses';
+export { findToolCopies } from './losses/toolCopies';
 export * from './needsNormalEvents';
 export { takesPods } from './placement/placement';
-export {
-  NO_SNAPSHOT_CRDS,
-  toolEvidenceLeftMs,
-} from '../protection/snapshotEvidence';
-export { toolReportsLeftMs } from '../protection/sources/toolReports';
-export { veleroRestores } from '../protection/sources/velero/restores';
 export * from './records/nextLineage';
 export * from './records/nextMemberRecord';
 export * from './records/nextRaftRecord';
@@ -41,6 +36,7 @@ export {
 } from './volumes/claimRecord';
 export { hasDataOnClaim } from './volumes/dataLocation';
 export * from './volumes/deletedSets';
+export * from './volumes/remoteSnapshots';
 export * from './volumes/retainedSnapshots';
 export { isOfEarlierApp } from './volumes/snapshots';
 export { USAGE_LAG_MS } from './volumes/usage';

@@ -79,8 +79,8 @@ export const fleetMessages = {
     unknown: 'Unknown',
     protected: 'Protected',
     'no-data': 'No data',
-    velero: {
-      has: 'Velero backup {{backup}} has {{claims}} from {{time}}.',
+    tool: {
+      has: '{{source}} has {{claims}} from {{time}}.',
       show: 'Show the restore steps',
       hide: 'Hide the restore steps',
     },

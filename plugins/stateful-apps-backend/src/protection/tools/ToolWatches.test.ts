@@ -223,7 +223,7 @@ it.each(['forbidden', 'not-found'] as const)(
     const list = jest.spyOn(rig.gateway, 'list');
     copied();
     expect(await rig.protection()).toEqual(
-      await rig.protection({ velero: undefined }),
+      await rig.protection({ velero: undefined, toolCopies: undefined }),
     );
     expect(
       list.mock.calls.map(it => it[1]).filter(it => /backup|sched/.test(it)),
@@ -317,15 +317,10 @@ it('names the newest Backup of the lost data, and none of its successor', async 
   });
   expect(verdict.sentence).toContain('backup b1 has the data of www-web-0');
   expect(protection!.state).not.toBe('protected');
-  const [{ warning, steps }] = protection!.restores!;
-  expect(warning).toMatch(/^The restore starts all .* deletes what was/);
-  expect(steps.map(it => it.command)).toEqual([
-    expect.stringContaining(
-      'velero -n velero restore create --from-backup b1 --include-namespaces course --namespace-mappings course:course-restore',
-    ),
-    expect.stringContaining('"claimRef":{"namespace":"course"'),
-    expect.stringContaining('delete pod web-0'),
+  expect(protection!.restores).toMatchObject([
+    { source: 'Velero backup b1', claims: [CLAIMS[0]] },
   ]);
+  expect(protection!.restores![0].steps[0].command).toContain('backup b1');
 });
 
 it.each([

@@ -9,9 +9,11 @@ import {
   ToolInputs,
   VeleroInputs,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { OptionalWatches } from '../../watch/OptionalWatches';
+import { toolCopiesOf } from '@stateful-apps/engine/protection';
+import { OptionalWatches, ToolWatchOptions } from '../../watch/OptionalWatches';
+import { ToolLookup } from '../../watch/types';
 import { dueAfter } from './dueAfter';
-import { ToolWatchOptions, VeleroWatches } from './VeleroWatches';
+import { VeleroWatches } from './VeleroWatches';
 import { whyUnreadable } from './whyUnreadable';
 
 /** Reads `statefulApps.velero.namespaces`. Drops patterns, which could include a tenant's namespace. */
@@ -22,7 +24,7 @@ export function readVeleroNamespaces(config: Config): string[] {
 }
 
 /** The watches on other backup tools. The first app that can use one starts it. */
-export class ToolWatches {
+export class ToolWatches implements ToolLookup {
   readonly #veleros: VeleroWatches[];
   readonly #cronJobs: OptionalWatches;
 
@@ -49,18 +51,26 @@ export class ToolWatches {
     const velero =
       set.claimTemplates.length + named.length > 0 &&
       this.#veleros.some(it => it.access()) &&
-      this.velero(set.namespace ?? '', [
+      this.#veleroOf(set.namespace ?? '', [
         ...new Set([
           ...this.options.store.claimsNamedAfter(set).map(it => it.name),
           ...named,
         ]),
       ]);
     const cronJob = this.#cronJobOf(set);
-    return { ...(velero && { velero }), ...(cronJob && { cronJob }) };
+    const inputs = { ...(velero && { velero }), ...(cronJob && { cronJob }) };
+    const toolCopies = toolCopiesOf(inputs);
+    return toolCopies.length > 0 ? { ...inputs, toolCopies } : inputs;
+  }
+
+  copiesOf(namespace: string, claims: readonly string[]) {
+    const velero = this.#veleroOf(namespace, claims);
+    const isUnknown = Boolean(velero?.unreadable);
+    return { copies: toolCopiesOf({ velero }), isUnknown };
   }
 
   /** What Velero has of these PVCs, and of earlier ones with their names. */
-  velero(
+  #veleroOf(
     namespace: string,
     claims: readonly string[],
   ): VeleroInputs | undefined {
@@ -74,7 +84,6 @@ export class ToolWatches {
     };
   }
 
-  /** Resolves once the watches have ended. */
   ended(): Promise<unknown> {
     return Promise.all(
       [this.#cronJobs, ...this.#veleros].map(it => it.ended()),

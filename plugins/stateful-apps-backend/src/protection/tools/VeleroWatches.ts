@@ -8,9 +8,8 @@ import {
   VeleroScheduleFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { createHash } from 'node:crypto';
-import { OptionalWatches, OptionalWatchOptions } from '../../watch/OptionalWatches';
+import { OptionalWatches, ToolWatchOptions } from '../../watch/OptionalWatches';
 import { affectedStatefulSets } from '../../watch/store/affectedStatefulSets';
-import { DefaultClusterStore } from '../../watch/store/DefaultClusterStore';
 import { StoreEvent } from '../../watch/types';
 import { dueAfter } from './dueAfter';
 import { VeleroRecords } from './VeleroRecords';
@@ -35,13 +34,6 @@ const keysOf = ({ uid, namespace, name }: VeleroBackupFacts) => [
 interface Backups {
   byKey: Map<string, VeleroBackupFacts>;
   bySchedule: Map<string | undefined, VeleroBackupFacts[]>;
-}
-
-export interface ToolWatchOptions extends OptionalWatchOptions {
-  cluster: string;
-  store: DefaultClusterStore;
-  /** Reassesses these StatefulSets, or all. */
-  touch(uids?: string[]): void;
 }
 
 /** Watches Velero in one namespace. Without Velero, that is one list every ten minutes. */

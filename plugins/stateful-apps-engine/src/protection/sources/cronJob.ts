@@ -6,41 +6,45 @@ import {
 } from '../../common';
 import { AssessContext } from '../../status/context';
 import { survivesAt } from '../../status/volumes/snapshotStorage';
-import { Copy, Gap, overdueAt, ToolReport } from '../Copy';
+import { Copy, Gap, overdueAt, Source } from '../evidence/Source';
 
 function judgeJob(
   { set, now }: AssessContext,
   { name, job, dueAt, unreadable }: CronJobInputs,
 ): Copy | Gap {
   const source = `CronJob ${name}`;
-  const gap = (state: Gap['state'], text: string): Gap => ({
-    state,
+  const gap = (code: Gap['code'], text: string): Gap => ({
+    code,
     reason: `${source} ${text}`,
   });
-  if (unreadable) return gap('unknown', `cannot be read. ${unreadable}`);
+  if (unreadable) return gap('ToolUnknown', `cannot be read. ${unreadable}`);
   if (!job)
     return gap(
-      'failing',
+      'ToolFailing',
       `does not exist. Create it, or correct the annotation ${ANNOTATION_BACKUP_CRONJOB}.`,
     );
   const { scheduledAt = '', succeededAt, copyLocation } = job;
   const check = `Run "${shellCommand`kubectl -n ${set.namespace} describe cronjob ${name}`}".`;
   if (job.isSuspended)
-    return gap('failing', 'is suspended. Set its spec.suspend to false.');
+    return gap('ToolFailing', 'is suspended. Set its spec.suspend to false.');
   // While a Job runs, only an earlier due time without a success shows a failure.
   const failsAfter = job.isActive ? dueAt : (succeededAt ?? '1970');
   if (Date.parse(scheduledAt) > Date.parse(failsAfter ?? ''))
-    return gap('failing', `failed in its last run. ${check}`);
-  if (now >= overdueAt(dueAt)) return gap('failing', `is overdue. ${check}`);
+    return gap('ToolFailing', `failed in its last run. ${check}`);
+  if (now >= overdueAt(dueAt))
+    return gap('ToolFailing', `is overdue. ${check}`);
   if (!dueAt)
-    return gap('unknown', `has a schedule that is not understood. ${check}`);
+    return gap(
+      'ToolUnknown',
+      `has a schedule that is not understood. ${check}`,
+    );
   if (!copyLocation || copyLocation === 'invalid')
     return gap(
-      'unknown',
+      'ToolUnknown',
       `does not state where it stores its copies. Annotate it with ${ANNOTATION_COPY_LOCATION}: volume, node, storage or remote.`,
     );
   if (!succeededAt)
-    return { ...gap('unknown', 'has not succeeded yet.'), isPending: true };
+    return { ...gap('ToolUnknown', 'has not succeeded yet.'), isPending: true };
   const survives = survivesAt(copyLocation, {
     isStated: true,
     namespace: 'yes',
@@ -58,16 +62,20 @@ function judgeJob(
 }
 
 /** The CronJob that the app's annotation names. Its exit code is the only evidence. */
-export function cronJobReports(context: AssessContext): ToolReport[] {
-  const { cronJob } = context.inputs;
-  if (!cronJob) return [];
-  const found = judgeJob(context, cronJob);
-  return [
-    {
-      name: `CronJob ${cronJob.name}`,
-      copies: 'source' in found ? [found] : [],
-      gaps: 'source' in found ? [] : [found],
-      changesAt: overdueAt(cronJob.dueAt),
-    },
-  ];
-}
+export const cronJob: Source = {
+  reports(context) {
+    const given = context.inputs.cronJob;
+    if (!given) return [];
+    const found = judgeJob(context, given);
+    return [
+      {
+        tool: { id: 'cronjob', name: `CronJob ${given.name}` },
+        copies: 'source' in found ? [found] : [],
+        gaps: 'source' in found ? [] : [found],
+        isWhole: true,
+        takenAt: [given.job?.succeededAt],
+        changesAt: overdueAt(given.dueAt),
+      },
+    ];
+  },
+};

@@ -6,11 +6,8 @@ import {
 } from '../../common';
 import { evidence } from '../../status/evidence';
 import { hasLostData } from '../../status/losses/openLoss';
-import {
-  annotatedSchedule,
-  protectionOf,
-  whyNotSchedulable,
-} from '../../protection/protectionOf';
+import { isNotSchedulable, protectionOf } from '../../protection/protectionOf';
+import { annotatedSchedule } from '../../protection/sources/ownSchedule';
 import { AdviceCase, AdviceCheck, AdviceFinding } from '../AdviceCheck';
 import { execConsul } from '../consul/execConsul';
 
@@ -33,26 +30,26 @@ function remedyOf(
 ): Pick<AdviceFinding, 'remedy' | 'where' | 'commands' | 'requests'> {
   const { context, set, kind, source } = subject;
   const isConsul = kind === 'consul';
-  const { reason, tools } = protectionOf(context);
-  if (tools?.some(it => it.reason && reason.startsWith(it.reason))) {
+  const { code } = protectionOf(context);
+  if (code === 'ToolFailing' || code === 'ToolIdle') {
     return {
       remedy: "Fix the cause. The tool's next run then protects the data.",
       where: "In the backup tool, or in the app's manifest.",
     };
   }
-  if (protectionOf(context).state === 'failing') {
+  if (code === 'ScheduleFailing') {
     return {
       remedy: 'Fix the cause. A failed run is retried automatically.',
       where: "In the app's schedule, or in the storage that it saves to.",
     };
   }
-  if (protectionOf(context).state === 'local') {
+  if (code === 'LocalOnly') {
     return {
       remedy: 'Keep the schedule, and add a copy that survives that loss.',
       where: "In the cluster's storage, or in the app's own backup tool.",
     };
   }
-  if (whyNotSchedulable(context)) {
+  if (isNotSchedulable(context)) {
     return {
       remedy: `Fix that, and set a schedule. Until then, ${
         isConsul

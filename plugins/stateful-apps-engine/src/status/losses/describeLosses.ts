@@ -20,7 +20,7 @@ import {
   whyNeverRestored,
 } from '../volumes/snapshots';
 import { snapshotStorage } from '../volumes/snapshotStorage';
-import { restoresOfLosses } from '../../protection/sources/velero/restores';
+import { toolCopiesOfLosses } from './toolCopies';
 
 const SHOWN = 4;
 
@@ -70,8 +70,9 @@ function withoutOwnSnapshot(
   const found = findForeignSnapshot(context, losses);
   const retained = context.inputs.snapshots?.retained?.find(isLost);
   const never = whyNeverRestored(context.set);
-  if (restoresOfLosses(context, losses).length > 0)
-    return "Restore the Velero backup, with the steps below the app's protection.";
+  const [[saved] = []] = toolCopiesOfLosses(context, losses);
+  if (saved)
+    return `Restore ${saved.copy.source}, with the steps below the app's protection.`;
   if (never && losses.some(it => it.snapshot)) return `${never}.`;
   if (retained)
     return `The retained set ${retained.set} may have the data. Import it on the Volumes sub-tab, and restore it.`;
@@ -136,9 +137,9 @@ export function describeLosses(
       ),
       snapshot &&
         `VolumeSnapshot ${snapshot.name} has the data from ${snapshot.takenAt}.`,
-      ...restoresOfLosses(context, losses).map(
-        it =>
-          `Velero backup ${it.backup} has the data of ${listFirst(it.claims)} from ${it.takenAt}.`,
+      ...toolCopiesOfLosses(context, losses).map(
+        found =>
+          `${found[0].copy.source} has the data of ${listFirst(found.map(it => it.claim.name))} from ${found[0].copy.takenAt}.`,
       ),
     ]
       .filter(Boolean)

@@ -2,7 +2,7 @@ import { loadFixture, withSnapshots } from '../../testUtils';
 import { projectObject, SNAPSHOT_KEYS } from '../../common';
 import { scheduledSets } from '../../operations/planners/snapshots/scheduledSets';
 import { createContext } from '../createContext';
-import { toolEvidence } from '../../protection/snapshotEvidence';
+import { snapscheduler } from '../../protection/sources/snapscheduler';
 import { retainedSetsView } from './importCommands';
 import { findRetained, nameRetained } from './retainedSnapshots';
 import { snapshotsView } from './snapshots';
@@ -165,6 +165,6 @@ describe('an import', () => {
     const ofTool = appWith({ [SNAPSHOT_KEYS.sourceClaim]: 'www-web-0' });
     ofTool.snapshots.inherited = ['import'];
     ofTool.snapshots.items[0].scheduledSet = 'night';
-    expect(toolEvidence(createContext(ofTool))).toEqual([]);
+    expect(snapscheduler.reports(createContext(ofTool))).toEqual([]);
   });
 });

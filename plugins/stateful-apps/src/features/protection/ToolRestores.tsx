@@ -10,19 +10,19 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 
-function Restore({ backup, takenAt, claims, warning, steps }: ToolRestore) {
+function Restore({ source, takenAt, claims, warning, steps }: ToolRestore) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <Box my={1} width="100%" minWidth={0}>
       <Typography variant="body2">
-        {t('fleet.protection.velero.has', {
-          backup: visibleText(backup),
+        {t('fleet.protection.tool.has', {
+          source: visibleText(source),
           claims: visibleText(claims.join(', ')),
           time: formatTime(takenAt),
         })}{' '}
         <TextButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {t(`fleet.protection.velero.${isOpen ? 'hide' : 'show'}`)}
+          {t(`fleet.protection.tool.${isOpen ? 'hide' : 'show'}`)}
         </TextButton>
       </Typography>
       {isOpen && (
@@ -44,7 +44,7 @@ function Restore({ backup, takenAt, claims, warning, steps }: ToolRestore) {
   );
 }
 
-/** The Velero Backups that have lost data, each with the steps that restore it. */
+/** Other tools' backups that have lost data, each with the steps that restore it. */
 export function ToolRestores(props: {
   cluster: string;
   restores?: ToolRestore[];

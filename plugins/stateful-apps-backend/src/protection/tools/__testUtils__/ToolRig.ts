@@ -14,6 +14,7 @@ import {
 } from '../../snapshots/__testUtils__/SimulatedApp';
 import { Clock, isoTime } from '../../../lib/clock';
 import { DefaultClusterWatcher } from '../../../watch/DefaultClusterWatcher';
+import { ToolWatches } from '../ToolWatches';
 
 export const HOUR = 3_600_000;
 
@@ -32,7 +33,12 @@ export class ToolRig {
     gateway: this.gateway,
     cluster: 'one',
     namespaces: [],
-    veleroNamespaces: ['velero'],
+    watchTools: options => {
+      // Only the tools' objects come through the gateway.
+      options.store.claimsNamedAfter = () =>
+        CLAIMS.map(name => ({ name }) as any);
+      return new ToolWatches(options, ['velero']);
+    },
     project: projectObject,
     clock: this.#clock,
     random: () => 0,
@@ -144,14 +150,13 @@ export class ToolRig {
 
   /** The app's view, once the watches have seen every change. */
   async view(more: Partial<AppInputs> = {}) {
-    const { tools } = this.#watcher;
+    const tools = this.#watcher.tools!;
     const { statefulSet } = this.app.objects;
     tools.of(statefulSet);
     for (let turn = 0; turn < 10; turn += 1) await setImmediate();
     const inputs = {
       ...this.app.inputs(),
       ...tools.of(statefulSet),
-      velero: tools.velero('course', CLAIMS),
       ...more,
     };
     const { view, context } = assessWithClock(inputs, 0);

@@ -8,13 +8,13 @@ import {
   quote,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
-import { describeRetained } from '../../../protection/describeRetention';
+import { describeRetained } from '../../../protection/sources/describeRetention';
 import {
   needsAtomicCopy,
   NOT_ATOMIC,
   whyMaybeNotOnClaims,
-} from '../../../protection/doubts';
-import { appData } from '../../../protection/snapshotEvidence';
+} from '../../../protection/evidence/doubts';
+import { appData } from '../../../protection/evidence/appData';
 import {
   snapshotClassFor,
   snapshotsView,

@@ -5,7 +5,7 @@ import {
   SNAPSHOT_KEYS,
 } from '../../../common';
 import { dataClaims } from '../../../status/losses/copies';
-import { NO_SNAPSHOT_CRDS } from '../../../protection/snapshotEvidence';
+import { NO_SNAPSHOT_CRDS } from '../../../protection/sources/snapshots';
 import { snapshotClassFor } from '../../../status/volumes/snapshots';
 import { createOperationCase, OperationCase } from '../../facts/OperationCase';
 import { unreadGuard } from '../shared/claimGuards';

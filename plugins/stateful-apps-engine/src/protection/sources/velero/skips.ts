@@ -8,7 +8,7 @@ import {
   VeleroScope,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
-import { Gap } from '../../Copy';
+import { Gap } from '../../evidence/Source';
 
 const OPT_IN = 'backup.velero.io/backup-volumes';
 const EXCLUDE = 'velero.io/exclude-from-backup';
@@ -141,15 +141,15 @@ export function explainSkip(
     (backup.hasSnapshots || backup.operations > uploads)
   )
     return {
-      state: 'unknown',
+      code: 'ToolUnknown',
       reason: `Velero took snapshots, but does not record of which PVCs. ${check}`,
     };
   const idle = (fix: string): Gap => ({
-    state: 'idle',
+    code: 'ToolIdle',
     reason: `Velero backup ${backup.name} has no data of ${name}. ${fix}`,
   });
   const skipped = (cause: string): Gap => ({
-    state: 'failing',
+    code: 'ToolFailing',
     reason: `Velero backup ${backup.name} completed, but skipped ${name}. ${cause}`,
   });
   const excluded = whyExcluded(backup, subject);

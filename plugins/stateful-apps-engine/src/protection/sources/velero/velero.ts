@@ -1,23 +1,22 @@
 import {
   ANNOTATION_COPY_LOCATION,
   asSentence,
+  ToolCopy,
   VeleroRecord,
   VeleroResult,
   VeleroRun,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { isLive } from '../../../status/contextQueries';
-import { snapshotStorage, survivesAt } from '../../../status/volumes/snapshotStorage';
-import { Copy, Gap, overdueAt, ToolReport } from '../../Copy';
-import { needsAtomicCopy } from '../../doubts';
-import { appData } from '../../snapshotEvidence';
 import {
-  applies,
-  explainSkip,
-  runVelero,
-  Subject,
-  subjectOf,
-} from './skips';
+  snapshotStorage,
+  survivesAt,
+} from '../../../status/volumes/snapshotStorage';
+import { Copy, Gap, overdueAt, Report, Source } from '../../evidence/Source';
+import { needsAtomicCopy } from '../../evidence/doubts';
+import { appData } from '../../evidence/appData';
+import { restoreSteps } from './restoreSteps';
+import { applies, explainSkip, runVelero, Subject, subjectOf } from './skips';
 
 /** A PVC that several pods mount can have several records. The first of these counts. */
 const OUTCOMES: ReadonlyArray<VeleroResult['outcome']> = [
@@ -28,10 +27,7 @@ const OUTCOMES: ReadonlyArray<VeleroResult['outcome']> = [
 ];
 
 /** The one rule for whether a record proves a copy. */
-export function isProven(
-  { result, backup }: VeleroRecord,
-  now: number,
-): boolean {
+function isProven({ result, backup }: VeleroRecord, now: number): boolean {
   return (
     result.outcome === 'copied' &&
     backup.outcome === 'completed' &&
@@ -76,7 +72,7 @@ function explainRecord({ result, backup }: VeleroRecord, name: string): Gap {
   const check = runVelero('backup', backup);
   if (result.outcome === 'failed')
     return {
-      state: 'failing',
+      code: 'ToolFailing',
       reason: `Velero could not copy ${name}${result.message ? `: ${asSentence(result.message)}` : '.'} ${check}`,
     };
   const problem = {
@@ -85,7 +81,7 @@ function explainRecord({ result, backup }: VeleroRecord, name: string): Gap {
     copied: backup.expiresAt ? 'has expired' : 'has no expiration time',
   }[result.outcome];
   return {
-    state: 'unknown',
+    code: 'ToolUnknown',
     reason: `Velero's copy of ${name} ${problem}. ${check}`,
   };
 }
@@ -117,7 +113,7 @@ function judgeClaim(
   return {
     of: name,
     ...(skip || {
-      state: 'unknown',
+      code: 'ToolUnknown',
       reason: `Velero schedule ${schedule.name} has not finished a backup of ${name} yet.`,
       isPending: true,
     }),
@@ -127,45 +123,46 @@ function judgeClaim(
 /** Why none of a Schedule's copies is current. */
 function faultOf(run: VeleroRun, now: number): Gap | undefined {
   const { schedule, backup, location, dueAt } = run;
-  const gap = (state: Gap['state'], text: string): Gap => ({
-    state,
+  const gap = (code: Gap['code'], text: string): Gap => ({
+    code,
     reason: `Velero schedule ${schedule.name} ${text}. ${runVelero('schedule', schedule)}`,
   });
-  if (schedule.isInvalid) return gap('failing', 'is invalid');
+  if (schedule.isInvalid) return gap('ToolFailing', 'is invalid');
   if (backup && (location?.isUnavailable ?? true))
     return {
-      state: 'failing',
+      code: 'ToolFailing',
       reason: `Velero's storage location ${backup.location} ${location ? 'is unavailable' : 'does not exist'}. Ask a cluster administrator to check it.`,
     };
-  if (run.hasFailed) return gap('failing', 'failed in its last backup');
-  if (now >= overdueAt(dueAt)) return gap('failing', 'is overdue');
+  if (run.hasFailed) return gap('ToolFailing', 'failed in its last backup');
+  if (now >= overdueAt(dueAt)) return gap('ToolFailing', 'is overdue');
   return dueAt
     ? undefined
-    : gap('unknown', 'has a cron expression that is not understood');
+    : gap('ToolUnknown', 'has a cron expression that is not understood');
 }
 
 function reportOf(
   context: AssessContext,
   run: VeleroRun,
   subjects: Subject[],
-): ToolReport {
+): Report {
   const { schedule, backup, dueAt } = run;
   const name = `Velero schedule ${schedule.name}`;
-  const only = (gap: Gap) => ({ name, copies: [], gaps: [gap] });
+  const tool = { id: 'velero', name };
+  const only = (gap: Gap) => ({ tool, copies: [], gaps: [gap] });
   const unreadable = isLive(context, 'persistentvolumeclaims')
     ? context.inputs.velero?.unreadable
     : "The app's PVCs cannot be read at the moment.";
   if (schedule.isPaused)
-    return only({ state: 'idle', reason: `${name} is paused.` });
-  if (unreadable) return only({ state: 'unknown', reason: unreadable });
+    return only({ code: 'ToolIdle', reason: `${name} is paused.` });
+  if (unreadable) return only({ code: 'ToolUnknown', reason: unreadable });
   const found = subjects.map(it => judgeClaim(context, run, it));
-  const gaps = found.filter(it => 'state' in it);
+  const gaps = found.filter(it => 'code' in it);
   // A Schedule for manifests alone is common, and its faults put no data at risk.
-  const isForData = found.some(it => !('state' in it) || it.state !== 'idle');
+  const isForData = found.some(it => !('code' in it) || it.code !== 'ToolIdle');
   const fault = isForData && faultOf(run, context.now);
   if (fault) return only(fault);
   return {
-    name,
+    tool,
     copies: found.filter(it => 'source' in it),
     gaps,
     changesAt: Math.min(
@@ -177,7 +174,7 @@ function reportOf(
 }
 
 /** One report for each Schedule that includes a PVC with data. */
-export function veleroReports(context: AssessContext): ToolReport[] {
+function reportsOf(context: AssessContext): Report[] {
   const { runs = [], unreadable, mayApply } = context.inputs.velero ?? {};
   if (runs.length === 0 && !mayApply) return [];
   const subjects = appData(context).claims.map(it => subjectOf(context, it));
@@ -189,16 +186,16 @@ export function veleroReports(context: AssessContext): ToolReport[] {
   return unreadable && runs.length === 0 && subjects.length > 0
     ? [
         {
-          name: 'Velero',
+          tool: { id: 'velero', name: 'Velero' },
           copies: [],
-          gaps: [{ state: 'unknown', reason: unreadable }],
+          gaps: [{ code: 'ToolUnknown', reason: unreadable }],
         },
       ]
     : reports;
 }
 
 /** When Velero copied each of the app's present PVCs, also in manual Backups. */
-export function veleroCopyTimes(context: AssessContext): string[] {
+function copyTimes(context: AssessContext): string[] {
   const { inputs, claims, now } = context;
   return (inputs.velero?.records ?? [])
     .filter(
@@ -209,3 +206,37 @@ export function veleroCopyTimes(context: AssessContext): string[] {
     )
     .map(it => it.backup.startedAt);
 }
+
+function toolCopyOf({ backup, claim, result }: VeleroRecord): ToolCopy {
+  return {
+    tool: 'velero',
+    source: `Velero backup ${backup.name}`,
+    backup,
+    claim,
+    method: result.method,
+    takenAt: backup.startedAt,
+    expiresAt: backup.expiresAt,
+  };
+}
+
+export const velero: Source = {
+  reports: context =>
+    context.inputs.velero
+      ? [
+          ...reportsOf(context),
+          { copies: [], gaps: [], takenAt: copyTimes(context) },
+        ]
+      : [],
+  restore: {
+    tool: 'velero',
+    copies: inputs =>
+      inputs.velero?.records.filter(it => isProven(it, 0)).map(toolCopyOf) ??
+      [],
+    steps: (namespace, found) =>
+      restoreSteps(
+        found[0].copy.backup,
+        namespace,
+        found.map(({ claim, copy }) => ({ ...claim, method: copy.method })),
+      ),
+  },
+};

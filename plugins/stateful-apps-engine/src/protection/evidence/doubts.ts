@@ -1,11 +1,15 @@
-import { ANNOTATION_DATA_VOLUMES } from '../common';
-import { AssessContext } from '../status/context';
-import { appearsToReplicate, dataVolumes } from '../status/losses/copies';
-import { assessMembers } from '../status/members/assessMembers';
-import { dataWithFewCopies, nameData } from '../status/members/memberData';
-import { identityVolumes, isWithin, locateData } from '../status/volumes/dataLocation';
-import { Copy } from './Copy';
-import { appData } from './snapshotEvidence';
+import { ANNOTATION_DATA_VOLUMES } from '../../common';
+import { AssessContext } from '../../status/context';
+import { appearsToReplicate, dataVolumes } from '../../status/losses/copies';
+import { assessMembers } from '../../status/members/assessMembers';
+import { dataWithFewCopies, nameData } from '../../status/members/memberData';
+import {
+  identityVolumes,
+  isWithin,
+  locateData,
+} from '../../status/volumes/dataLocation';
+import { appData } from './appData';
+import { Copy } from './Source';
 
 const STATE_VOLUMES = `name the volumes with data in the annotation ${ANNOTATION_DATA_VOLUMES}.`;
 

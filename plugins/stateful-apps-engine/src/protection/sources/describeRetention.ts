@@ -1,7 +1,10 @@
-import { groupBy } from '../common';
-import { AssessContext } from '../status/context';
-import { snapshotClassFor, usableSnapshots } from '../status/volumes/snapshots';
-import { appData } from './snapshotEvidence';
+import { groupBy } from '../../common';
+import { AssessContext } from '../../status/context';
+import {
+  snapshotClassFor,
+  usableSnapshots,
+} from '../../status/volumes/snapshots';
+import { appData } from '../evidence/appData';
 
 /** Says how many snapshots each expired set leaves in the storage, if any. */
 export function describeRetained(context: AssessContext): string | undefined {
