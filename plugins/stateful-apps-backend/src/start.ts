@@ -111,10 +111,10 @@ export async function start(
   recorder.start(core.clusters);
 
   // Services.
-  const { deleted, known } = deletions;
-  const leftovers = new LeftoversService({ ...core, deleted });
+  const { deleted, lost, known } = deletions;
+  const leftovers = new LeftoversService({ ...core, deleted, lost });
   const parts = { ...core, settings: createSettings, deleted, leftovers };
-  const service = createAppsService(parts);
+  const service = createAppsService({ ...parts, lost });
   const creator = new AppCreationService({
     ...parts,
     ...repairs,

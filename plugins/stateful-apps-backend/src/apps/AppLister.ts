@@ -3,16 +3,23 @@ import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { detailsOf } from '@stateful-apps/backstage-plugin-common/internal';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { AccessControl } from '../auth/AccessControl';
 import { AppOwners } from '../auth/owners';
 import { DeletedApps } from '../deletedApps/DeletedApps';
+import { LostApps } from '../deletedApps/LostApps';
 import { Clock, isoTime } from '../lib/clock';
 import { AppRecord, AppStore } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
 import { EntityPolls } from './EntityPolls';
-import { progressOf, readEntity, selectForEntity } from './entitySelection';
+import {
+  progressOf,
+  readEntity,
+  selectForEntity,
+  selectKnown,
+} from './entitySelection';
 import {
   countStates,
   matchesQuery,
@@ -32,6 +39,7 @@ export class AppLister {
       fleet: Pick<FleetWatcher, 'clusters'>;
       entities: AppEntities;
       deleted?: DeletedApps;
+      lost?: LostApps;
       catalog: CatalogService;
       clock: Clock;
       owners: AppOwners;
@@ -159,6 +167,19 @@ export class AppLister {
       sentAt: isoTime(clock),
       ...(allProblems.length > 0 && { problems: allProblems }),
       ...(await past?.describeAll(gone, credentials)),
+      ...(await this.#lost(entity, couldRead, credentials)),
     };
+  }
+
+  async #lost(
+    entity: Entity | undefined,
+    couldRead: (app: AppResource) => boolean,
+    credentials: BackstageCredentials,
+  ): Promise<Pick<AppListView, 'lost'>> {
+    const { lost } = this.options;
+    if (!entity || !lost) return {};
+    const apps = selectKnown(entity, lost.hidden(), couldRead);
+    const views = await lost.withCopies(apps, couldRead, credentials);
+    return views.length > 0 ? { lost: views } : {};
   }
 }

@@ -37,6 +37,7 @@ import { AccessControl } from '../auth/AccessControl';
 import { AppOwners, describedComponent } from '../auth/owners';
 import { CreateSettings } from '../create/settings';
 import { DeletedApps } from '../deletedApps/DeletedApps';
+import { LostApps } from '../deletedApps/LostApps';
 import { LeftoversService } from '../deletedApps/LeftoversService';
 import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock, isoTime } from '../lib/clock';
@@ -82,6 +83,7 @@ export class StatefulAppsService {
       apps: AppLookup;
       entities: AppEntities;
       deleted?: DeletedApps;
+      lost?: LostApps;
       history: HistoryStore;
       timelines: TimelineStore;
       scheduledRuns?: (record: AppRecord) => Promise<BackupRun[]>;

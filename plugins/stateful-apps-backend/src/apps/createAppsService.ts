@@ -3,6 +3,7 @@ import { BackupStates, setKeyOf } from '../protection/scheduler/BackupStates';
 import { FeatureContext } from '../core/FeatureContext';
 import { CreateSettings } from '../create/settings';
 import { DeletedApps } from '../deletedApps/DeletedApps';
+import { LostApps } from '../deletedApps/LostApps';
 import { LeftoversService } from '../deletedApps/LeftoversService';
 import { AppLogs } from '../logs/AppLogs';
 import { AppEntities } from './AppEntities';
@@ -14,6 +15,7 @@ export function createAppsService(
     settings: CreateSettings;
     leftovers: LeftoversService;
     deleted: DeletedApps;
+    lost: LostApps;
   },
 ): StatefulAppsService {
   const logs = new AppLogs(options);

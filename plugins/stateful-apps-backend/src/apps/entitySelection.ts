@@ -135,7 +135,7 @@ export async function selectForEntity(
   const records = await among.readableOf(named(entity, all, candidateOf));
   const refs = records.map(({ view }) => view.ref);
   const errors = findAnnotationErrors(entity, among.visibleClusters);
-  const deleted = selectDeleted(entity, among.deleted ?? [], among.couldRead);
+  const deleted = selectKnown(entity, among.deleted ?? [], among.couldRead);
   const pods = fleet && !refs.length ? await findBarePods(fleet, entity) : [];
   const bare = selectAppsForEntity(entity, pods).refs;
   const names = clustersOfEntity(entity, among.progress);
@@ -180,8 +180,8 @@ function named<App>(
   });
 }
 
-/** The entity's most recently deleted apps, judged with their last known owners. */
-function selectDeleted(
+/** Some of the entity's former apps, judged with their last known owners. The most recently deleted come first. */
+export function selectKnown(
   entity: Entity,
   apps: KnownApp[],
   couldRead: (app: AppResource) => boolean,
@@ -191,7 +191,7 @@ function selectDeleted(
     statefulSet: { ...ref, ...last },
   }))
     .filter(({ ref, last }) => couldRead({ ref, owners: last.owners }))
-    .sort((a, b) => Date.parse(b.deletedAt!) - Date.parse(a.deletedAt!))
+    .sort((a, b) => (b.deletedAt ?? '').localeCompare(a.deletedAt ?? ''))
     .slice(0, MAX_NAMES);
 }
 

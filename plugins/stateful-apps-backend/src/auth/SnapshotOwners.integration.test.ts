@@ -140,6 +140,20 @@ describe('a retained snapshot', () => {
   });
 
   it.each([
+    [['shop'], ['import']],
+    [['lab'], []],
+  ])(
+    'is imported into another cluster by %j, whatever a later record claims',
+    async (present, expected) => {
+      const ref = cluster => ({ ...first.ref, cluster });
+      await see({ ...first, ref: ref('forged') }, ['lab']);
+      contents = [copy];
+      const moved = { ...having(imported), ref: ref('new') };
+      expect((await see(moved, present))()).toEqual(expected);
+    },
+  );
+
+  it.each([
     [['shop'], [expect.objectContaining({ claim: 'www-web-0', set: 'first' })]],
     [['lab'], undefined],
     [['shop', 'lab'], undefined],

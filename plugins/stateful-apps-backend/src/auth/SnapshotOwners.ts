@@ -5,7 +5,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  groupBy,
   parseAsideClaim,
+  RemoteSnapshot,
   SnapshotContentFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isForeignBackup } from '@stateful-apps/engine/backups';
@@ -15,6 +17,7 @@ import { Clock, isoTime } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { appColumns } from '../lib/database/queries';
 import { retainedBefore } from '../status/predecessor';
+import { RemoteSnapshots } from '../status/RemoteSnapshots';
 import { InheritanceLookup } from '../status/sources';
 import { ClusterStore } from '../watch/types';
 import { AppOwners, OwnedApp } from './owners';
@@ -23,23 +26,18 @@ import {
   handleKey,
   recordKey,
   recordOfContent,
+  SNAPSHOT_TABLE as TABLE,
+  SnapshotRow as Row,
   wereOwners,
 } from '../status/snapshotRecords';
 
-const TABLE = 'snapshot_owners';
+const KEY = ['cluster', 'namespace', 'name', 'uid'];
 
 /** A change in the catalog, or another backend replica's record, shows up within this time. */
 const REFRESH_MS = 60_000;
 
 /** Another backend replica can have seen an object that this one's watch has not. */
 const KEPT_MS = 24 * 3_600_000;
-
-interface Row extends AppRef {
-  /** An object's UID, or a `handleKey`. */
-  uid: string;
-  owners: string;
-  recorded_at: string;
-}
 
 /** The app that a snapshot or a replaced PVC was seen to belong to, and its owners then. */
 export interface OwnerRecord {
@@ -51,6 +49,8 @@ interface Tracked {
   /** The StatefulSet and the objects that were last synchronized. */
   seen?: string;
   owners?: ReadonlyMap<string, string[]>;
+  /** The recorded snapshots that are older than the StatefulSet. */
+  remote?: RemoteSnapshot[];
   cancel?: () => void;
 }
 
@@ -58,7 +58,8 @@ interface Tracked {
  * Records who owned an app when its snapshots appeared, so that the same owners
  * can use them after the app is recreated. Annotations would not do: anyone who
  * can write to the namespace could forge them. The handles of retained contents
- * are recorded too, and permanently, because they outlive every object.
+ * are recorded too, and permanently, because they outlive every object. So are
+ * those of `remote` snapshots, until `RemoteSnapshots` finds them deleted.
  */
 export class SnapshotOwners implements InheritanceLookup {
   readonly #apps = new Map<string, Tracked>();
@@ -68,6 +69,7 @@ export class SnapshotOwners implements InheritanceLookup {
     private readonly options: {
       knex: Knex;
       owners: Pick<AppOwners, 'load' | 'of'>;
+      remoteSnapshots?: RemoteSnapshots;
       clock: Clock;
       logger: LoggerService;
     },
@@ -85,12 +87,21 @@ export class SnapshotOwners implements InheritanceLookup {
       ...(snapshots?.items ?? []),
       ...claims.filter(it => parseAsideClaim(it.name)),
     ];
-    const earlier = retainedBefore(inputs, store);
-    if (!snapshots || objects.length + earlier.length === 0) return inputs;
-    const app = { view: { ref, entityRefs }, statefulSet };
+    const { remoteSnapshots } = this.options;
     const tracked = this.#apps.get(stringifyAppRef(ref)) ?? {};
+    const earlier = retainedBefore(
+      inputs,
+      store,
+      remoteSnapshots?.missing(ref, tracked.remote ?? []) ?? [],
+    );
+    const hasRecords =
+      objects.length + earlier.length > 0 || remoteSnapshots?.has(ref);
+    if (!snapshots || !hasRecords) return inputs;
     this.#apps.set(stringifyAppRef(ref), tracked);
-    const owners = this.options.owners.of(app);
+    const owners = this.options.owners.of({
+      view: { ref, entityRefs },
+      statefulSet,
+    });
     const keys = objects.map(it => recordKey(store, it));
     const uids = new Set(keys);
     const originals = store
@@ -100,8 +111,14 @@ export class SnapshotOwners implements InheritanceLookup {
       statefulSet.uid,
       owners,
       keys,
-      originals.filter(it => uids.has(it.snapshot.uid ?? '')).length,
+      originals
+        .filter(it => uids.has(it.snapshot.uid ?? ''))
+        .map(it => it.isRetained),
       earlier.length,
+      // These decide whether a snapshot survives its cluster.
+      snapshots.items.map(it => it.isReady),
+      snapshots.classes?.map(it => [it.uid, it.copyLocation]),
+      inputs.storageClasses.map(it => it.uid),
     ]);
     if (tracked.seen !== seen) {
       tracked.seen = seen;
@@ -119,21 +136,29 @@ export class SnapshotOwners implements InheritanceLookup {
         !store.get('volumesnapshots', uid) &&
         !store.get('persistentvolumeclaims', uid);
       const inherits = own.length < objects.length + earlier.length;
-      this.#sync(app, own, originals, isGone)
+      const knownBefore = tracked.remote?.length ?? 0;
+      this.#record(inputs, { own, keys, originals }, isGone)
         .then(
-          recorded => {
+          ({ recorded, remote }) => {
             this.#outage.succeeded();
             // Handles accumulate, and only an app that inherits reads them.
             tracked.owners = new Map(
               [...recorded].filter(([key]) => inherits || uids.has(key)),
             );
+            tracked.remote = remote.filter(it =>
+              isOfEarlierApp(statefulSet, it.content),
+            );
+            return true;
           },
           error => this.#outage.failed(error),
         )
-        .then(() => {
-          if (inherits) onChange();
+        .then(isStored => {
+          if (inherits || (tracked.remote?.length ?? 0) > knownBefore)
+            onChange();
           const isSettled =
-            !inherits && own.every(uid => tracked.owners?.get(uid)?.length);
+            isStored &&
+            !inherits &&
+            own.every(uid => tracked.owners?.get(uid)?.length);
           if (!isSettled) this.#refreshLater(ref, onChange);
         });
     }
@@ -178,6 +203,7 @@ export class SnapshotOwners implements InheritanceLookup {
   ): Promise<Map<string, OwnerRecord>> {
     const rows = await this.options
       .knex<Row>(TABLE)
+      .select('uid', 'name', 'owners')
       .where({ cluster, ...(namespace && { namespace }) });
     return new Map(
       rows.map(({ uid, name, owners }) => [
@@ -197,6 +223,56 @@ export class SnapshotOwners implements InheritanceLookup {
     });
   }
 
+  /** Records the app's objects, and returns all its records. */
+  async #record(
+    inputs: AppInputs,
+    objects: {
+      own: string[];
+      keys: string[];
+      originals: SnapshotContentFacts[];
+    },
+    isGone: (uid: string) => boolean,
+  ): Promise<{ recorded: Map<string, string[]>; remote: RemoteSnapshot[] }> {
+    const { ref, entityRefs, statefulSet } = inputs;
+    const { remoteSnapshots } = this.options;
+    const found = remoteSnapshots?.find(inputs) ?? [];
+    const lasting = [
+      ...objects.originals.filter(it => it.isRetained),
+      ...found.map(it => it.content),
+    ];
+    const imports = objects.keys.filter(it => it.startsWith(HANDLE_PREFIX));
+    await this.#adopt(ref, imports);
+    const app = { view: { ref, entityRefs }, statefulSet };
+    const recorded = await this.#sync(app, objects.own, lasting, isGone);
+    await remoteSnapshots?.save(ref, found);
+    return { recorded, remote: (await remoteSnapshots?.of(ref)) ?? [] };
+  }
+
+  /**
+   * Copies the records of imported handles from other clusters, so an app that
+   * has moved finds them. The first record of a handle counts, because the
+   * administrator of any cluster can forge a later one.
+   */
+  async #adopt(ref: AppRef, handles: string[]): Promise<void> {
+    if (handles.length === 0) return;
+    const { knex, remoteSnapshots } = this.options;
+    const { cluster, namespace, name } = ref;
+    const rows = await knex<Row>(TABLE)
+      .where({ namespace, name })
+      .whereIn('uid', handles)
+      .orderBy('recorded_at');
+    for (const same of groupBy(rows, it => it.uid)) {
+      const [first] = same;
+      if (first.remote) remoteSnapshots?.add(ref);
+      if (same.some(it => it.cluster === cluster)) continue;
+      await knex<Row>(TABLE)
+        // The printed import retains its content.
+        .insert({ ...first, cluster, is_retained: true })
+        .onConflict(KEY)
+        .ignore();
+    }
+  }
+
   /** A record never changes, except that one without owners gets them once the catalog has them. */
   async #sync(
     app: OwnedApp,
@@ -209,13 +285,14 @@ export class SnapshotOwners implements InheritanceLookup {
     const rows = () => knex<Row>(TABLE).where(key);
     await this.options.owners.load([app]);
     const present = JSON.stringify(this.options.owners.of(app));
-    const known = new Map((await rows()).map(it => [it.uid, it]));
+    const read = () => rows().select('uid', 'owners', 'recorded_at');
+    const known = new Map((await read()).map(it => [it.uid, it]));
     const record = async (uid: string, owners: string) => {
       const row = known.get(uid);
       if (!row)
         await knex<Row>(TABLE)
           .insert({ ...key, uid, owners, recorded_at: isoTime(clock) })
-          .onConflict(['cluster', 'namespace', 'name', 'uid'])
+          .onConflict(KEY)
           .ignore();
       else if (row.owners === '[]' && owners !== '[]')
         await rows().where({ uid, owners: '[]' }).update({ owners });
@@ -223,7 +300,7 @@ export class SnapshotOwners implements InheritanceLookup {
     for (const uid of own) await record(uid, present);
     // The snapshot controller wrote the snapshot's UID into the content that it created for it.
     const recorded = new Map(
-      (originals.length > 0 ? await rows() : []).map(it => [it.uid, it.owners]),
+      (originals.length > 0 ? await read() : []).map(it => [it.uid, it.owners]),
     );
     for (const content of originals) {
       const owners = recorded.get(content.snapshot.uid ?? '');
@@ -233,6 +310,6 @@ export class SnapshotOwners implements InheritanceLookup {
       if (isGone(uid) && clock.now() - Date.parse(at) > KEPT_MS)
         await rows().where({ uid }).delete();
     }
-    return new Map((await rows()).map(it => [it.uid, JSON.parse(it.owners)]));
+    return new Map((await read()).map(it => [it.uid, JSON.parse(it.owners)]));
   }
 }

@@ -5,6 +5,7 @@ import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { TimelineStore } from '../history/timeline/TimelineStore';
 import { loadHistory } from '../records/loadHistory';
 import { AppStore } from '../status/AppStore';
+import { RemoteSnapshots } from '../status/RemoteSnapshots';
 import { startAssessing } from '../status/startAssessing';
 import { DefaultFleetWatcher } from '../watch/DefaultFleetWatcher';
 
@@ -16,6 +17,7 @@ export type FeatureContext = PluginContext &
     store: AppStore;
     fleet: DefaultFleetWatcher;
     snapshotOwners: SnapshotOwners;
+    remoteSnapshots: RemoteSnapshots;
     timeline: TimelineRecorder;
     timelines: TimelineStore;
   };

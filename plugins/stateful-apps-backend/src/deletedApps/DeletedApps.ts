@@ -14,7 +14,10 @@ import {
   statefulAppsAppReadPermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { VolumeSnapshotFacts } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  RemoteSnapshot,
+  VolumeSnapshotFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppResource,
   CreateGateway,
@@ -23,6 +26,7 @@ import { isForeignBackup } from '@stateful-apps/engine/backups';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
+import { RemoteSnapshots } from '../status/RemoteSnapshots';
 import { recordKey, wereOwners } from '../status/snapshotRecords';
 import { BackupRepository } from '../consulBackups/types';
 import { readKubeObject } from '../gateway/kubeObject';
@@ -30,8 +34,8 @@ import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock } from '../lib/clock';
 import { FleetWatcher } from '../watch/types';
 import { KnownApp, KnownApps } from './KnownApps';
-import { retainedRemains } from './retainedRemains';
-import { veleroRemains } from './veleroRemains';
+import { RetainedRemains, retainedRemains } from './retainedRemains';
+import { toolRemains } from './toolRemains';
 import { watchedRemains } from './watchedRemains';
 
 /** The page does not wait longer for the names of Secrets. */
@@ -59,6 +63,7 @@ export class DeletedApps {
       /** Absent if backups are disabled. */
       backups?: Pick<BackupRepository, 'list'>;
       snapshotOwners: Pick<SnapshotOwners, 'recordsIn'>;
+      remoteSnapshots: Pick<RemoteSnapshots, 'of' | 'missing'>;
       createGateway: Pick<CreateGateway, 'listObjects'>;
       authorizer: Pick<AppAuthorizer, 'matcher'>;
       auth: AuthService;
@@ -147,6 +152,12 @@ export class DeletedApps {
     return app && this.#remains(app, credentials, changes);
   }
 
+  /** The app's `remote` snapshots that its cluster has no content for, before any permission check. */
+  async missingOf({ ref }: KnownApp): Promise<RemoteSnapshot[]> {
+    const { remoteSnapshots } = this.options;
+    return remoteSnapshots.missing(ref, await remoteSnapshots.of(ref));
+  }
+
   async #remains(
     app: KnownApp,
     credentials: BackstageCredentials | undefined,
@@ -162,7 +173,7 @@ export class DeletedApps {
       named('PersistentVolumeClaim', 'deleted') ?? [],
     );
     const unknown = new Set(watched.unknown);
-    const { isUnknown, ...velero } = veleroRemains(
+    const { isUnknown, ...saved } = toolRemains(
       this.#watcherOf(app.ref),
       app,
       watched.claims,
@@ -174,23 +185,32 @@ export class DeletedApps {
         unknown.add(key);
         return [];
       });
-    const [secrets, snapshots, snapshotContents, backups] = await Promise.all([
+    const missing = await orUnknown('remoteSnapshots', this.missingOf(app));
+    const [secrets, snapshots, [retained], backups] = await Promise.all([
       named('Secret', 'kept') ??
         (credentials ? orUnknown('secrets', this.#secrets(app)) : []),
       orUnknown(
         'snapshots',
         this.#snapshots(app, watched.snapshots, credentials),
       ),
-      orUnknown('snapshotContents', this.#contents(app, credentials)),
-      orUnknown('backups', this.#backups(app, credentials)),
+      orUnknown('snapshotContents', this.#retained(app, missing, credentials)),
+      orUnknown('backups', this.backupsOf(app, credentials)),
     ]);
+    const snapshotContents = (retained?.contents ?? [])
+      .slice(0, MAX_CONTENTS)
+      .map(it => it.content.name);
+    const remoteSnapshots = (retained?.snapshots ?? [])
+      .filter(it => it.recorded)
+      .slice(0, MAX_CONTENTS)
+      .map(it => it.content.snapshot.name);
     return {
       ...watched,
       secrets,
       snapshots,
       ...(snapshotContents.length > 0 && { snapshotContents }),
+      ...(remoteSnapshots.length > 0 && { remoteSnapshots }),
       backups,
-      ...velero,
+      ...saved,
       unknown: [...unknown],
     };
   }
@@ -212,25 +232,25 @@ export class DeletedApps {
       : ({ owners }) => wereOwners(last.owners, owners);
   }
 
-  async #contents(
+  async #retained(
     app: KnownApp,
+    missing: RemoteSnapshot[],
     credentials: BackstageCredentials | undefined,
-  ): Promise<string[]> {
+  ): Promise<RetainedRemains[]> {
     const { cluster, namespace, name } = app.ref;
     const watcher = this.#watcherOf(app.ref);
     if (
-      !watcher?.store.contentsIn(namespace).length ||
+      !watcher ||
+      watcher.store.contentsIn(namespace).length + missing.length === 0 ||
       !watcher.knowsSnapshots(namespace)
     )
       return [];
-    const found = retainedRemains(watcher.store, app.ref, {
+    return retainedRemains(watcher.store, app.ref, {
       known: [app],
+      missing,
       records: await this.options.snapshotOwners.recordsIn(cluster, namespace),
       mayRead: await this.#reader(app, credentials),
-    }).find(it => it.ref.name === name);
-    return (found?.contents ?? [])
-      .slice(0, MAX_CONTENTS)
-      .map(it => it.content.name);
+    }).filter(it => it.ref.name === name);
   }
 
   async #secrets({ ref, uid, last }: KnownApp): Promise<string[]> {
@@ -277,7 +297,7 @@ export class DeletedApps {
   }
 
   /** Follows the rule of `BackupAccess`, with the app's last known owners. */
-  async #backups(
+  async backupsOf(
     { ref, uid, last }: KnownApp,
     credentials: BackstageCredentials | undefined,
   ): Promise<AppRemains['backups']> {

@@ -49,6 +49,8 @@ export interface KnownApp {
     hadData: boolean;
   };
   deletedAt?: string;
+  /** When its cluster was first found to be no longer listed. The app may still run. */
+  unlistedAt?: string;
   /** Whether a backend replica has sent its notification, or ruled it out. */
   isSettled?: boolean;
 }
@@ -58,6 +60,7 @@ interface Row extends AppRef {
   record: string;
   deleted_at: string | null;
   settled_at: string | null;
+  unlisted_at: string | null;
 }
 
 interface Options {
@@ -79,6 +82,10 @@ function claimsOf({ identities, leftoverClaims }: AppView) {
   ];
 }
 
+function isAbsent({ deletedAt, unlistedAt }: KnownApp): boolean {
+  return Boolean(deletedAt ?? unlistedAt);
+}
+
 function hasData(view: AppView): boolean {
   return (
     claimsOf(view).length > 0 ||
@@ -88,7 +95,7 @@ function hasData(view: AppView): boolean {
   );
 }
 
-/** Remembers each app beyond its StatefulSet, and finds those that were deleted. */
+/** Remembers each app beyond its StatefulSet, and finds those that were deleted or whose cluster is no longer listed. */
 export class KnownApps {
   readonly #apps = new Map<string, KnownApp>();
   /** The last records of apps with news that the database lacks. */
@@ -107,12 +114,14 @@ export class KnownApps {
     return known;
   }
 
+  all(): KnownApp[] {
+    return [...this.#apps.values()];
+  }
+
   /** The apps that were deleted, and have not returned. */
   deleted(): KnownApp[] {
     const { store } = this.options;
-    return [...this.#apps.values()].filter(
-      it => it.deletedAt && !store.get(it.ref),
-    );
+    return this.all().filter(it => it.deletedAt && !store.get(it.ref));
   }
 
   /** An app as it is now or, if it was deleted, as it was last seen. */
@@ -176,7 +185,11 @@ export class KnownApps {
   }
 
   async prune(before: string): Promise<void> {
-    await this.options.knex(TABLE).where('deleted_at', '<', before).delete();
+    await this.options
+      .knex(TABLE)
+      .where('deleted_at', '<', before)
+      .orWhere('unlisted_at', '<', before)
+      .delete();
   }
 
   #row({ ref, uid }: KnownApp) {
@@ -192,6 +205,7 @@ export class KnownApps {
           uid: row.uid,
           last: JSON.parse(row.record),
           deletedAt: row.deleted_at ?? undefined,
+          unlistedAt: row.unlisted_at ?? undefined,
           isSettled: row.settled_at !== null,
         });
       } catch {
@@ -206,14 +220,14 @@ export class KnownApps {
     const known = this.#apps.get(key);
     const isNews =
       known?.uid !== appUidOf(record.statefulSet) ||
-      known.deletedAt !== undefined ||
+      isAbsent(known) ||
       (!known.last.hadData && hasData(record.view));
     if (isNews) this.#unsaved.set(key, record);
     return isNews;
   }
 
   async #sweep(): Promise<void> {
-    const { store, clusters, clock, knex } = this.options;
+    const { store, clusters, fleet, clock, knex } = this.options;
     if (clock.elapsed() >= this.#refreshAt) {
       this.#refreshAt = clock.elapsed() + REFRESH_MS;
       for (const record of store.records())
@@ -221,10 +235,14 @@ export class KnownApps {
     }
     await this.#save();
     for (const [key, app] of [...this.#apps]) {
-      if (app.deletedAt || store.get(app.ref) || !clusters.isGone(app.ref))
-        continue;
+      const isListed = fleet.clusters().has(app.ref.cluster);
+      if ((app.deletedAt && isListed) || store.get(app.ref)) continue;
+      if (!clusters.isGone(app.ref)) continue;
       if (clusters.isDeleted(app.ref)) {
         await this.#markDeleted(app);
+      } else if (!isListed && !this.#isRenamed(app)) {
+        // The cluster may be lost, and the app's page leads to its copies.
+        await this.#markUnlisted(app);
       } else {
         // What happens to an app that is not watched is unknown.
         await this.#row(app).delete();
@@ -233,18 +251,36 @@ export class KnownApps {
     }
     if (clock.elapsed() < this.#reloadAt) return;
     this.#reloadAt = clock.elapsed() + RELOAD_MS;
-    const deleted = this.deleted();
-    if (deleted.length === 0) return;
-    const rows = await knex<Row>(TABLE).whereNotNull('deleted_at');
-    for (const { ref } of deleted) this.#apps.delete(stringifyAppRef(ref));
+    const absent = this.all().filter(it => isAbsent(it) && !store.get(it.ref));
+    if (absent.length === 0) return;
+    const rows = await knex<Row>(TABLE)
+      .whereNotNull('deleted_at')
+      .orWhereNotNull('unlisted_at');
+    for (const { ref } of absent) this.#apps.delete(stringifyAppRef(ref));
     this.#take(rows.filter(it => !this.#apps.has(stringifyAppRef(it))));
+  }
+
+  /** Whether the same StatefulSet is watched under another cluster's name. */
+  #isRenamed({ ref, uid }: KnownApp): boolean {
+    const { store, fleet } = this.options;
+    return [...fleet.clusters().keys()].some(cluster => {
+      const record = store.get({ ...ref, cluster });
+      return record && appUidOf(record.statefulSet) === uid;
+    });
+  }
+
+  async #markUnlisted(app: KnownApp): Promise<void> {
+    if (app.unlistedAt) return;
+    const at = isoTime(this.options.clock);
+    await this.#row(app).whereNull('unlisted_at').update({ unlisted_at: at });
+    app.unlistedAt = at;
   }
 
   async #markDeleted(app: KnownApp): Promise<void> {
     const at = isoTime(this.options.clock);
     const isFirst = await this.#row(app)
       .whereNull('deleted_at')
-      .update({ deleted_at: at });
+      .update({ deleted_at: at, unlisted_at: null });
     // Another backend replica may have seen the deletion first.
     const row = isFirst ? undefined : await this.#row(app).first();
     app.deletedAt = row?.deleted_at ?? at;
@@ -271,7 +307,7 @@ export class KnownApps {
       );
       const isSame =
         before?.uid === row.uid &&
-        !before.deletedAt &&
+        !isAbsent(before) &&
         JSON.stringify(before.last) === row.record;
       return isSame ? [] : row;
     });
@@ -333,5 +369,6 @@ function rowOf(
     record: JSON.stringify(last),
     deleted_at: null,
     settled_at: null,
+    unlisted_at: null,
   };
 }

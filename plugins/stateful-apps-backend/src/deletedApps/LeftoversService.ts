@@ -1,6 +1,7 @@
 import {
   AppRef,
   LeftoverClaimsView,
+  LostAppView,
   statefulAppsAppReadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -21,6 +22,7 @@ import { findUnclaimed, UnclaimedGroup } from '../status/unclaimed';
 import { listClaimUsers } from '../watch/listClaimUsers';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DeletedApps } from './DeletedApps';
+import { LostApps, MAX_LOST } from './LostApps';
 import { retainedRemains } from './retainedRemains';
 
 /** Each namespace costs a list of all its pods. */
@@ -31,6 +33,11 @@ const MAX_MESSAGE_LENGTH = 300;
 type Filter = Partial<AppRef>;
 type Group = UnclaimedGroup & { retained?: RetainedSnapshot[] };
 type Matcher = Awaited<ReturnType<AppAuthorizer['matcher']>>;
+
+const isSelected = (filter: Filter, { cluster, namespace, name }: AppRef) =>
+  cluster === (filter.cluster ?? cluster) &&
+  namespace === (filter.namespace ?? namespace) &&
+  name === (filter.name ?? name);
 
 /** PVCs of one deleted app. */
 export interface LeftoverClaims {
@@ -54,6 +61,7 @@ export class LeftoversService {
       fleet: Pick<FleetWatcher, 'clusters'>;
       snapshotOwners: Pick<SnapshotOwners, 'recordsIn'>;
       deleted?: DeletedApps;
+      lost?: LostApps;
       gateway: Gateway;
       clock: Clock;
     },
@@ -72,7 +80,8 @@ export class LeftoversService {
       if (!watcher || cluster !== (filter.cluster ?? cluster)) continue;
       watcher.watchSnapshots();
       const records = await snapshotOwners.recordsIn(cluster, filter.namespace);
-      for (const group of this.#groups(watcher, filter, records, mayRead)) {
+      const groups = await this.#groups(watcher, filter, records, mayRead);
+      for (const group of groups) {
         const { namespace, name, retained = [] } = group;
         const ref = { cluster, namespace, name };
         const isOwn = (it: { uid: string }) =>
@@ -115,25 +124,60 @@ export class LeftoversService {
       problems.add(
         `${filter.cluster}/${filter.namespace} was not checked: its persistentvolumeclaims are not current.`,
       );
-    return { ...view, problems: [...problems], ...(deleted && { deleted }) };
+    const lost = await this.#lost(filter, mayRead, credentials);
+    if (lost.length === MAX_LOST)
+      problems.add(
+        `Only ${MAX_LOST} apps of lost clusters are listed. Filter by namespace to see the others.`,
+      );
+    return {
+      ...view,
+      problems: [...problems],
+      ...(deleted && { deleted }),
+      ...(lost.length > 0 && { lost }),
+    };
+  }
+
+  /** An app's own page also says that it has no copy. */
+  async #lost(
+    filter: Filter,
+    mayRead: Matcher,
+    credentials: CallOptions['credentials'],
+  ): Promise<LostAppView[]> {
+    const { lost } = this.options;
+    if (!lost) return [];
+    const apps = lost
+      .all()
+      .filter(({ ref }) => isSelected(filter, ref))
+      .filter(({ ref, last }) => mayRead({ ref, owners: last.owners }));
+    return filter.cluster && filter.namespace && filter.name
+      ? Promise.all(apps.map(it => lost.describe(it, mayRead, credentials)))
+      : lost.withCopies(apps, mayRead, credentials);
   }
 
   /** The deleted apps of a cluster, each with the retained snapshots that the caller may see. */
-  #groups(
+  async #groups(
     watcher: ClusterWatcher,
     filter: Filter,
     records: ReadonlyMap<string, OwnerRecord>,
     mayRead: Matcher,
-  ): Group[] {
+  ): Promise<Group[]> {
     const { store, cluster } = watcher;
     const groups: Group[] = findUnclaimed(store, filter, records);
+    const { deleted } = this.options;
+    const known = deleted?.readable() ?? [];
+    const missing = (
+      await Promise.all(
+        known
+          .filter(it => isSelected({ ...filter, cluster }, it.ref))
+          .map(it => deleted!.missingOf(it)),
+      )
+    ).flat();
     const namespaces = new Set(
-      Array.from(
-        store.all('volumesnapshotcontents'),
-        it => it.snapshot.namespace,
-      ),
+      [...store.all('volumesnapshotcontents')]
+        .filter(it => it.isRetained)
+        .concat(missing.map(it => it.content))
+        .map(it => it.snapshot.namespace),
     );
-    const known = this.options.deleted?.readable() ?? [];
     const found = [...namespaces]
       .filter(
         it => it === (filter.namespace ?? it) && watcher.knowsSnapshots(it),
@@ -142,7 +186,14 @@ export class LeftoversService {
         retainedRemains(
           store,
           { cluster, namespace },
-          { known, records, mayRead },
+          {
+            known,
+            records,
+            mayRead,
+            missing: missing.filter(
+              it => it.content.snapshot.namespace === namespace,
+            ),
+          },
         ),
       );
     for (const { ref, snapshots: retained } of found) {

@@ -15,22 +15,24 @@ import { KnownApp } from './KnownApps';
 /** What one app has retained. */
 export interface RetainedRemains {
   ref: AppRef;
-  /** Newest first. */
+  /** Those that the cluster has, newest first. */
   contents: RetainedContent[];
   /** Those whose names give their PVC and set, so that they can be imported. */
   snapshots: RetainedSnapshot[];
 }
 
-function isFromLifetimeOf(
-  { last, deletedAt }: KnownApp,
+/** A content from an app's lifetime belongs to its last owners, and any other to its recorded ones. */
+export function ownersOfContent(
   { creationTimestamp = '', isPreProvisioned }: SnapshotContentFacts,
-): boolean {
+  app: KnownApp | undefined,
+  recorded: string[] = [],
+): string[] {
+  if (!app || isPreProvisioned) return recorded;
   const at = Date.parse(creationTimestamp);
-  return (
-    !isPreProvisioned &&
-    at >= Date.parse(last.createdAt ?? '') &&
-    !(at > Date.parse(deletedAt ?? ''))
-  );
+  const isFromLifetime =
+    at >= Date.parse(app.last.createdAt ?? '') &&
+    !(at > Date.parse(app.deletedAt ?? ''));
+  return isFromLifetime ? app.last.owners : recorded;
 }
 
 /**
@@ -43,16 +45,18 @@ export function retainedRemains(
   sources: {
     known: readonly KnownApp[];
     records: ReadonlyMap<string, OwnerRecord>;
+    /** The recorded snapshots that the cluster has no content for. */
+    missing: readonly RetainedContent[];
     mayRead: (app: AppResource) => boolean;
   },
 ): RetainedRemains[] {
-  const { records, mayRead } = sources;
+  const { records, missing, mayRead } = sources;
   const known = sources.known.filter(
     ({ ref }) => ref.cluster === cluster && ref.namespace === namespace,
   );
   const knownAs = (name: string) => known.find(it => it.ref.name === name);
   const byApp = new Map<string, RetainedContent[]>();
-  for (const each of retainedIn(store, namespace)) {
+  for (const each of [...retainedIn(store, namespace), ...missing]) {
     const { content } = each;
     const record = recordOfContent(records, content);
     const name =
@@ -63,17 +67,14 @@ export function retainedRemains(
         ),
       )?.ref.name;
     if (!name) continue;
-    const app = knownAs(name);
-    const owners =
-      app && isFromLifetimeOf(app, content) ? app.last.owners : record?.owners;
-    if (!mayRead({ ref: { cluster, namespace, name }, owners: owners ?? [] }))
-      continue;
+    const owners = ownersOfContent(content, knownAs(name), record?.owners);
+    if (!mayRead({ ref: { cluster, namespace, name }, owners })) continue;
     if (!byApp.has(name)) byApp.set(name, []);
     byApp.get(name)!.push(each);
   }
   return [...byApp].map(([name, contents]) => ({
     ref: { cluster, namespace, name },
-    contents,
+    contents: contents.filter(it => !it.recorded),
     snapshots: nameRetained(
       contents,
       // The record of an app expires before those of its handles.

@@ -5,6 +5,7 @@ import { Recreations } from '../status/Recreations';
 import { DeletedApps } from './DeletedApps';
 import { DeletionAlerts } from './DeletionAlerts';
 import { KnownApps } from './KnownApps';
+import { LostApps } from './LostApps';
 
 type Options = {
   alerts: Alerts;
@@ -12,6 +13,7 @@ type Options = {
 } & Omit<
   Parameters<typeof KnownApps.load>[0] &
     ConstructorParameters<typeof DeletedApps>[0] &
+    ConstructorParameters<typeof LostApps>[0] &
     ConstructorParameters<typeof DeletionAlerts>[0],
   'known' | 'deleted' | 'table' | 'recreations' | 'onDeleted'
 >;
@@ -21,6 +23,7 @@ export async function startDeletedApps(options: Options): Promise<{
   memories: Prunable[];
   known: KnownApps;
   deleted: DeletedApps;
+  lost: LostApps;
   stop(): void;
 }> {
   const recreations = new Recreations(options.knex);
@@ -39,10 +42,11 @@ export async function startDeletedApps(options: Options): Promise<{
     },
   });
   const deleted = new DeletedApps({ ...options, known });
+  const lost = new LostApps({ ...options, known, deleted });
   const { outbox, table, delayMs } = options.alerts;
   const parts = { known, deleted, recreations, table, delayMs };
   const source = new DeletionAlerts({ ...options, ...parts });
   outbox.add(source);
   const stop = known.start(() => source.sweep());
-  return { memories: [known], known, deleted, stop };
+  return { memories: [known], known, deleted, lost, stop };
 }

@@ -1,3 +1,4 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   SnapshotContentFacts,
   VolumeSnapshotFacts,
@@ -6,6 +7,18 @@ import { handleOf } from '@stateful-apps/engine/status';
 import { createHash } from 'node:crypto';
 import { contentOf } from '../watch/imports';
 import { ClusterStore } from '../watch/types';
+
+export const SNAPSHOT_TABLE = 'snapshot_owners';
+
+export interface SnapshotRow extends AppRef {
+  /** An object's UID, or a `handleKey`. */
+  uid: string;
+  owners: string;
+  recorded_at: string;
+  /** Only for the handle of a snapshot that survives its cluster: a `RemoteSnapshot`, as JSON. */
+  remote?: string | null;
+  is_retained?: boolean | null;
+}
 
 /** Tells the records of snapshot handles from those of UIDs. */
 export const HANDLE_PREFIX = 'handle:';

@@ -1,4 +1,4 @@
-import { DeletedAppView } from './leftovers';
+import { DeletedAppView, LostAppView } from './leftovers';
 import { BackupStatus } from './backup';
 import { AppKindName } from './detected';
 import { Checked, HealthState } from './health';
@@ -165,6 +165,8 @@ export interface AppListView {
    * last three days. Absent if there are none.
    */
   deleted?: DeletedAppView[];
+  /** For an entity, up to five apps that have a copy, and that `items` lacks because their cluster is lost. Absent if there are none. */
+  lost?: LostAppView[];
 }
 
 /**

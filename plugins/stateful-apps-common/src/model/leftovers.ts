@@ -22,7 +22,7 @@ export interface DeletedSetView {
   retained?: RetainedSetsView;
   /** What deleting the PVCs destroys. Show it before the command. */
   warning: string;
-  /** Deletes the PVCs or, if there are none, the listed snapshots or else the listed contents. */
+  /** Deletes the PVCs or, if there are none, the listed snapshots or else the listed contents. Empty if none of them exists. */
   command: string;
 }
 
@@ -33,6 +33,21 @@ export interface LeftoverClaimsView {
   problems: string[];
   /** Set if the request names the cluster, namespace and name of an app whose deletion the backend has seen. */
   deleted?: DeletedAppView;
+  /** Up to 50 apps of lost clusters. Unless the request names one app, only those with a copy. Omitted if empty. */
+  lost?: LostAppView[];
+}
+
+/** An app whose cluster may be lost, with its copies outside that cluster. The app may still run. @public */
+export interface LostAppView {
+  ref: AppRef;
+  /** Whether Backstage no longer lists the cluster, or cannot reach it. */
+  reason: 'unlisted' | 'unreachable';
+  /** Its `remote` snapshots. Run their imports on the cluster that replaces `ref.cluster`. */
+  retained?: RetainedSetsView;
+  /** The backups of every app of its name, newest first. */
+  backups: Array<{ id: string; createdAt: string }>;
+  /** The lists that may be incomplete, because their source could not be read. */
+  unknown: Array<'remoteSnapshots' | 'backups'>;
 }
 
 /** What outlasts an app's StatefulSet, as far as the caller may see it. @public */
@@ -49,6 +64,8 @@ export interface AppRemains {
   snapshots: string[];
   /** The newest 100 VolumeSnapshotContents that are retained without their VolumeSnapshot. Omitted if empty. */
   snapshotContents?: string[];
+  /** The newest 100 `remote` snapshots that the backend recorded, and whose objects are all gone. Omitted if empty. */
+  remoteSnapshots?: string[];
   /** The backups of every app of its name, newest first. */
   backups: Array<{ id: string; createdAt: string }>;
   /** The newest Velero Backups with its deleted PVCs. Omitted if empty. */
@@ -61,6 +78,7 @@ export interface AppRemains {
     | 'pods'
     | 'snapshots'
     | 'snapshotContents'
+    | 'remoteSnapshots'
     | 'backups'
   >;
 }

@@ -24,6 +24,14 @@ export interface RetainedContent {
   content: SnapshotContentFacts;
   /** The name of the VolumeSnapshotContent that imports it. */
   importName: string;
+  /** Set if only the backend's record has the content, and the cluster does not. */
+  recorded?: { claim: string; set: string };
+}
+
+/** A snapshot that survives its cluster, as the backend stores it. */
+export interface RemoteSnapshot extends Required<RetainedContent> {
+  /** Some StorageClasses of its cluster. They tell that cluster from a later one of its name. */
+  storageClassUids: string[];
 }
 
 /** A retained content, with the PVC and the set that its import names. */
@@ -41,6 +49,8 @@ export interface RetainedSetView {
   takenAt?: string;
   /** Each VolumeSnapshotContent, with the PVC that it was taken from. */
   contents: Array<{ name: string; claim: string }>;
+  /** Set if the contents are gone too, and only the backend's record has the set. The storage was not checked. */
+  isRecorded?: true;
   /** Imports the set. It requires permission to create VolumeSnapshotContents, and is safe to repeat. */
   command: string;
 }

@@ -43,12 +43,15 @@ export function nextDigestAt(sentAt: readonly number[]): number {
 
 function copiesOf(app: DeletedAppView): string[] {
   const { claims, volumes, snapshots, snapshotContents = [], backups } = app;
+  const { remoteSnapshots = [] } = app;
   return [
     claims.length > 0 && `PVCs: ${listFirst(claims)}.`,
     volumes.length > 0 && `Retained PersistentVolumes: ${listFirst(volumes)}.`,
     snapshots.length > 0 && `VolumeSnapshots: ${listFirst(snapshots)}.`,
     snapshotContents.length > 0 &&
       `Retained VolumeSnapshotContents, which you can import from the app's page: ${listFirst(snapshotContents)}.`,
+    remoteSnapshots.length > 0 &&
+      `Remote snapshots, which the storage may still have. Import them from the app's page: ${listFirst(remoteSnapshots)}.`,
     backups.length > 0 &&
       `Backups: ${backups.length}, the newest from ${wholeSeconds(backups[0].createdAt)}.`,
     ...(app.restores ?? []).map(it => `${nameRestore(it)}.`),
@@ -89,6 +92,7 @@ export function deletionNotice(
       empty.length > 0 &&
         !unknown.includes('backups') &&
         !unknown.includes('snapshotContents') &&
+        !unknown.includes('remoteSnapshots') &&
         `No remaining PVC or backup of ${listFirst(empty.map(nameOf))} was found.`,
       describeUnknown(unknown),
     ]

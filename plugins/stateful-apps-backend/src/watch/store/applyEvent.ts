@@ -3,7 +3,6 @@ import {
   EventFacts,
   FactsByResource,
   PodFacts,
-  SnapshotContentFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { compact } from '../../lib/compact';
@@ -33,11 +32,6 @@ function isRelevant<R extends ResourceName>(
   }
   if (resource === 'events') {
     return KINDS_WITH_EVENTS.has((facts as EventFacts).involved.kind);
-  }
-  if (resource === 'volumesnapshotcontents') {
-    // Any other content goes with its VolumeSnapshot, and adds nothing to it.
-    const { isRetained, isPreProvisioned } = facts as SnapshotContentFacts;
-    return isRetained || isPreProvisioned;
   }
   return true;
 }

@@ -9,13 +9,12 @@ import {
   shellCommand,
   VolumeSnapshotFacts,
 } from '../../common';
-import { retainedSetsView } from './importCommands';
+import { RETAINED_LISTED, retainedSetsView } from './importCommands';
 import { LISTED, newestFirst } from './snapshots';
 
 /** `<template>-<StatefulSet>-<ordinal>`. */
 const CLAIM_NAME = /^[^-]+-(.+)-(?:0|[1-9]\d{0,9})$/;
 const BY_ORDINAL = new Intl.Collator('en', { numeric: true });
-const RETAINED_LISTED = 50;
 
 /**
  * The name of the StatefulSet that a PVC seems to come from. Both names can
@@ -53,7 +52,11 @@ export function describeDeletedSet(
   retained: readonly RetainedSnapshot[] = [],
 ): DeletedSetView {
   const sets = retainedSetsView(retained, RETAINED_LISTED);
-  const contents = sets.retained?.items.flatMap(it => it.contents) ?? [];
+  const contents = (sets.retained?.items ?? [])
+    .flatMap(it => it.contents)
+    .filter(({ name }) =>
+      retained.some(it => it.content.name === name && !it.recorded),
+    );
   const listed = newestFirst(snapshots).slice(0, LISTED);
   const sorted = [...claims].sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
   return {
@@ -87,8 +90,11 @@ export function describeDeletedSet(
     }),
     ...sets,
     ...(claims.length + listed.length === 0 && {
-      warning: `These VolumeSnapshotContents may be the only record of the last copy of the data of ${ref.name}. Deleting them frees no storage, and their import commands are then no longer shown.`,
-      command: shellCommand`kubectl delete volumesnapshotcontent ${contents.map(it => it.name)}`,
+      warning: `These VolumeSnapshotContents may be the only record of the last copy of the data of ${ref.name}. Deleting them frees no storage, and their import commands may then no longer be shown.`,
+      command:
+        contents.length > 0
+          ? shellCommand`kubectl delete volumesnapshotcontent ${contents.map(it => it.name)}`
+          : '',
     }),
   };
 }

@@ -7,6 +7,9 @@ import {
   SNAPSHOT_KEYS,
 } from '../../common';
 
+/** How many snapshots the page of an app that is gone lists. */
+export const RETAINED_LISTED = 50;
+
 const apiVersion = 'snapshot.storage.k8s.io/v1';
 
 /** A second content for the same handle, because the retained one stays bound to its deleted VolumeSnapshot. */
@@ -55,11 +58,18 @@ function describeSet(snapshots: RetainedSnapshot[]): RetainedSetView {
   const sorted = [...snapshots].sort((a, b) =>
     a.claim.localeCompare(b.claim, 'en', { numeric: true }),
   );
+  const recorded = sorted.filter(it => it.recorded);
+  // Another cluster can lack the class, and the import would then never be ready.
+  const classes = new Set(recorded.flatMap(it => it.content.className ?? []));
   return {
     name: set,
     takenAt,
     contents: sorted.map(it => ({ name: it.content.name, claim: it.claim })),
+    ...(recorded.length > 0 && { isRecorded: true }),
     command: [
+      ...[...classes].map(
+        it => shellCommand`kubectl get volumesnapshotclass ${it}`,
+      ),
       shellCommand`(kubectl get namespace ${namespace} 2>/dev/null || kubectl create namespace ${namespace})`,
       ...sorted
         .flatMap(importManifests)

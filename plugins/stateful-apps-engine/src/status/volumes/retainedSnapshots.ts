@@ -89,7 +89,7 @@ function separateSets(all: RetainedSnapshot[]): RetainedSnapshot[][] {
 }
 
 /**
- * Gives the result of `findRetained` the PVCs and sets of one app, and omits the rest.
+ * Gives retained or recorded contents the PVCs and sets of one app, and omits the rest.
  * A set is numbered if its import would collide with another.
  *
  * @internal
@@ -99,10 +99,16 @@ export function nameRetained(
   isClaim: (name: string) => boolean,
   snapshotNamed: SnapshotNamed,
 ): RetainedSnapshot[] {
-  const all = retained.flatMap(it => {
-    const origin = splitSnapshotName(it.content.snapshot.name, isClaim);
-    return origin ? { ...it, ...origin, takenAt: it.content.takenAt } : [];
-  });
+  const all = [...retained]
+    .sort((a, b) => createdAt(b.content) - createdAt(a.content))
+    .flatMap(it => {
+      const { content, recorded } = it;
+      const origin =
+        recorded ?? splitSnapshotName(content.snapshot.name, isClaim);
+      return origin && isClaim(origin.claim)
+        ? { ...it, ...origin, takenAt: content.takenAt }
+        : [];
+    });
   const used = new Set<string>();
   return separateSets(all)
     .flatMap(members => {
