@@ -137,6 +137,8 @@ export const messages = {
     volumes_other: '{{count}} retained PersistentVolumes remain.',
     contents_one: '{{count}} retained VolumeSnapshotContent remains.',
     contents_other: '{{count}} retained VolumeSnapshotContents remain.',
+    remote_one: '{{count}} remote snapshot may remain in the storage.',
+    remote_other: '{{count}} remote snapshots may remain in the storage.',
     pods_one: '{{count}} pod still runs.',
     pods_other: '{{count}} pods still run.',
     remains: 'What remains',
@@ -149,6 +151,33 @@ export const messages = {
     id: 'Backup ID',
     restore:
       'To restore a backup, create the app again with the same name and owner, and open its Backups tab.',
+  },
+  lostApp: {
+    unlisted: 'The cluster of {{app}} is no longer connected',
+    unreachable: 'The cluster of {{app}} is unreachable',
+    mayRun:
+      'The app may still be running. Restore it elsewhere only if its cluster is permanently lost.',
+    sets_one: '{{count}} set of remote snapshots is recorded.',
+    sets_other: '{{count}} sets of remote snapshots are recorded.',
+    nothing:
+      'This plugin knows of no remote snapshot or Consul backup. Check your other backup tools.',
+    open: 'Restore it on another cluster',
+    show: 'Show how to restore the app if its cluster is lost',
+    hide: 'Hide how to restore the app',
+    title: 'Apps of unreachable or disconnected clusters',
+    description:
+      'They have copies outside their cluster. Open an app to restore it on another cluster.',
+    setsTitle: 'Restore a snapshot on another cluster',
+    connect:
+      'Connect a cluster that has the same CSI driver and VolumeSnapshotClass, and access to the same storage.',
+    import:
+      'Select Show import for a set, and run its commands on that new cluster.',
+    create:
+      'There, create {{name}} in namespace {{namespace}}, with the same owner and 0 replicas.',
+    restore:
+      'Restore the set on the Volumes sub-tab of the new app, and scale up.',
+    restoreBackup:
+      'To restore a backup, create a Consul on another cluster. On its Backups tab, select Restore from another app, and choose this app. That requires the permission stateful-apps.snapshot.download.',
   },
   copy: { done: 'Copied', failed: 'The browser blocked copying: {{text}}' },
   apps: {

@@ -77,11 +77,17 @@ export const volumesMessages = {
     title: 'Retained snapshots',
     description:
       'Their VolumeSnapshots are gone, but the storage still has the data. Import a set to restore it. The import requires RBAC permission to create VolumeSnapshotContents, and is safe to repeat.',
+    recordedTitle: 'Remote snapshots',
+    recorded:
+      "These sets are listed from this plugin's records, and the storage was not checked. Import a set to restore it. The import requires RBAC permission to create VolumeSnapshotContents, and is safe to repeat.",
+    omittedRecorded: 'Older sets that are not listed: {{total}}.',
     set: 'Set',
     claims: 'PVCs',
     show: 'Show import',
     hide: 'Hide import',
     command: 'Import the set {{set}}',
+    commandElsewhere:
+      'Import the set {{set}}. Use the kubectl context of the new cluster.',
     omitted:
       'Older sets that are not listed: {{total}}. See them with kubectl get volumesnapshotcontent.',
   },

@@ -9,6 +9,7 @@ import {
   AppRef,
   AppView,
   DeletedAppView,
+  LostAppView,
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsRepairExecutePermission,
@@ -35,8 +36,9 @@ import { useText } from '../../hooks/useText';
 import { lastKnown } from '../../model/appearance';
 import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
-import { DeletedApp, useDeletedApp } from '../deletedApps/DeletedApp';
+import { DeletedApp, useMissingApp } from '../deletedApps/DeletedApp';
 import { DeletedSets } from '../deletedApps/DeletedSets';
+import { LostApp } from '../deletedApps/LostApp';
 import { RunPanel } from '../operations/lazyPanels';
 import { OpenRepair } from '../operations/OpenRepair';
 import { RepairMenu, RepairOffers } from '../operations/RepairMenu';
@@ -54,15 +56,39 @@ import { SubTabPanel } from './SubTabPanel';
 import { useSubTabs } from './subTabs';
 import { SummaryStrip } from './SummaryStrip';
 
+/** An app can be deleted before its cluster is lost. */
+function Remains(props: { deleted?: DeletedAppView; lost?: LostAppView }) {
+  return (
+    <>
+      {props.lost && <LostApp app={props.lost} />}
+      {props.deleted && <DeletedApp app={props.deleted} />}
+    </>
+  );
+}
+
+/** The way back for an app that still has its last status. Most outages end, so it starts closed. */
+function IfLost({ lost }: { lost?: LostAppView }) {
+  const t = useText();
+  if (!lost) return null;
+  return (
+    <Box px={2} py={1}>
+      <Collapsible show={t('lostApp.show')} hide={t('lostApp.hide')}>
+        <LostApp app={lost} />
+      </Collapsible>
+    </Box>
+  );
+}
+
 /** An app that was deleted or was never found, and what it has left. */
 function AppGone(props: {
   app: AppRef;
   deleted?: DeletedAppView;
+  lost?: LostAppView;
   reason: string;
   wasSeen: boolean;
 }) {
   const t = useText();
-  if (props.deleted) return <DeletedApp app={props.deleted} />;
+  if (props.deleted || props.lost) return <Remains {...props} />;
   return (
     <>
       <Alert severity="warning" square>
@@ -77,6 +103,9 @@ function AppGone(props: {
     </>
   );
 }
+
+const isUnwatched = (view: AppView | undefined): boolean =>
+  view?.notLive.some(it => it.resource === 'statefulsets') ?? false;
 
 const useStyles = makeStyles(
   theme => ({
@@ -145,7 +174,10 @@ export function AppBoard(
   const { open, show } = useOpenRepair(app);
   const isGone = state.status === 'gone';
   // An app that is gone has no owners, so its former owners are denied its status.
-  const deleted = useDeletedApp(app, isGone || state.status === 'failed');
+  const missing = useMissingApp(
+    app,
+    isGone || state.status === 'failed' || isUnwatched(view),
+  );
   const offers = useMemo(
     () => ({
       app: view?.ref,
@@ -164,8 +196,8 @@ export function AppBoard(
   );
   if (state.status === 'connecting') return <BoardSkeleton />;
   if (state.status === 'failed')
-    return deleted ? (
-      <DeletedApp app={deleted} />
+    return missing.deleted || missing.lost ? (
+      <Remains {...missing} />
     ) : (
       <LoadError error={state.error} />
     );
@@ -188,11 +220,12 @@ export function AppBoard(
         {state.status === 'gone' && (
           <AppGone
             app={app}
-            deleted={deleted}
+            {...missing}
             reason={state.reason}
             wasSeen={view !== undefined}
           />
         )}
+        {!isGone && <IfLost lost={missing.lost} />}
         {!view && open && 'id' in open && (
           <Suspense fallback={null}>
             <RunPanel app={app} id={open.id} onClose={() => show(undefined)} />

@@ -4,7 +4,11 @@ import Box from '@material-ui/core/Box';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
-import { AppRef, DeletedAppView } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  DeletedAppView,
+  LostAppView,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   appPagePath,
   describeUnknown,
@@ -15,13 +19,13 @@ import { lazy, Suspense, useReducer } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
 import { Section } from '../../components/Section';
-import { SmallTable } from '../../components/SmallTable';
 import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ToolRestores } from '../protection/ToolRestores';
 import { DeletedSets } from './DeletedSets';
+import { NewestBackups } from './NewestBackups';
 
 const PastTimeline = lazy(() =>
   import('../history/timeline/Timeline').then(it => ({
@@ -30,13 +34,12 @@ const PastTimeline = lazy(() =>
 );
 
 const REFRESH_MS = 10_000;
-const BACKUPS_SHOWN = 5;
 
-/** What the backend knows of an app's deletion. It asks only if `isMissing`. */
-export function useDeletedApp(
+/** What the backend knows of an app's deletion, or of the loss of its cluster. It asks only if `isMissing`. */
+export function useMissingApp(
   { cluster, namespace, name }: AppRef,
   isMissing: boolean,
-): DeletedAppView | undefined {
+): { deleted?: DeletedAppView; lost?: LostAppView } {
   const api = useApi(statefulAppsApiRef);
   const [turn, reload] = useReducer((count: number) => count + 1, 0);
   usePoll(reload, isMissing ? REFRESH_MS : undefined);
@@ -47,7 +50,7 @@ export function useDeletedApp(
         : undefined,
     [api, cluster, namespace, name, isMissing, turn],
   );
-  return isMissing ? value?.deleted : undefined;
+  return isMissing ? { deleted: value?.deleted, lost: value?.lost?.[0] } : {};
 }
 
 /** That an app was deleted, when, and how much of its data remains. */
@@ -60,9 +63,10 @@ export function DeletedAppAlert(props: {
   const t = useText();
   const { snapshotContents: contents = [], restores = [] } = props.app;
   const saved = backups.length + restores.length;
-  const hasRemains = claims.length + contents.length + saved > 0;
+  const remote = props.app.remoteSnapshots?.length ?? 0;
+  const hasRemains = claims.length + contents.length + remote + saved > 0;
   const isSure = !unknown.some(it =>
-    ['claims', 'snapshotContents', 'backups'].includes(it),
+    ['claims', 'snapshotContents', 'remoteSnapshots', 'backups'].includes(it),
   );
   return (
     <Alert severity="warning">
@@ -76,6 +80,7 @@ export function DeletedAppAlert(props: {
           t('deletedApp.volumes', { count: volumes.length }),
         contents.length > 0 &&
           t('deletedApp.contents', { count: contents.length }),
+        remote > 0 && t('deletedApp.remote', { count: remote }),
         pods.length > 0 && t('deletedApp.pods', { count: pods.length }),
         saved > 0 && t('deletedApp.backups', { count: saved }),
         !hasRemains && isSure && t('deletedApp.nothing'),
@@ -114,23 +119,7 @@ export function DeletedApp({ app }: { app: DeletedAppView }) {
       )}
       <ToolRestores cluster={app.ref.cluster} restores={app.restores} />
       <DeletedSets filter={app.ref} />
-      {app.backups.length > 0 && (
-        <Section heading="h2" title={t('deletedApp.backupsTitle')}>
-          <SmallTable
-            label={t('deletedApp.backupsTitle')}
-            columns={[t('deletedApp.takenAt'), t('deletedApp.id')]}
-            rows={app.backups
-              .slice(0, BACKUPS_SHOWN)
-              .map(({ id, createdAt }) => ({
-                key: id,
-                cells: [formatTime(createdAt), visibleText(id)],
-              }))}
-          />
-          <Box mt={1}>
-            <Typography variant="body2">{t('deletedApp.restore')}</Typography>
-          </Box>
-        </Section>
-      )}
+      <NewestBackups backups={app.backups} next={t('deletedApp.restore')} />
       <Suspense fallback={null}>
         <PastTimeline app={app.ref} />
       </Suspense>

@@ -23,6 +23,7 @@ import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ClaimTable } from '../volumes/ClaimTable';
 import { RetainedSets } from '../volumes/RetainedSets';
+import { LostApps } from './LostApp';
 
 /** The pods of a deleted StatefulSet hold their PVCs for a while, so the first answer can be empty. */
 const REFRESH_MS = 30_000;
@@ -35,7 +36,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsDeletedSets' },
 );
 
-/** The PVCs, VolumeSnapshots and retained sets of deleted StatefulSets. Renders nothing if there are none. */
+/** The PVCs, VolumeSnapshots and retained sets of deleted StatefulSets, and the apps of lost clusters. Renders nothing if there are none. */
 export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
   const { cluster, namespace, name } = filter;
   const t = useText();
@@ -46,22 +47,28 @@ export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
     async () => api.listLeftoverClaims?.({ cluster, namespace, name }),
     [api, cluster, namespace, name, turn],
   );
-  if (!value || value.items.length + value.problems.length === 0) return null;
+  if (!value) return null;
+  // An app's own page shows its lost cluster in full.
+  const lost = !name && value.lost && <LostApps apps={value.lost} />;
+  if (value.items.length + value.problems.length === 0) return <>{lost}</>;
   return (
-    <Section
-      heading="h2"
-      title={t('volumes.deleted.title')}
-      description={t('volumes.deleted.description')}
-    >
-      {value.items.map(item => (
-        <DeletedSet key={stringifyAppRef(item.ref)} item={item} />
-      ))}
-      {value.problems.map(problem => (
-        <Typography key={problem} variant="body2">
-          {visibleText(problem)}
-        </Typography>
-      ))}
-    </Section>
+    <>
+      {lost}
+      <Section
+        heading="h2"
+        title={t('volumes.deleted.title')}
+        description={t('volumes.deleted.description')}
+      >
+        {value.items.map(item => (
+          <DeletedSet key={stringifyAppRef(item.ref)} item={item} />
+        ))}
+        {value.problems.map(problem => (
+          <Typography key={problem} variant="body2">
+            {visibleText(problem)}
+          </Typography>
+        ))}
+      </Section>
+    </>
   );
 }
 
@@ -106,25 +113,27 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
           {t('volumes.deleted.restore')}
         </Typography>
       )}
-      <Collapsible
-        show={t('volumes.deleted.show')}
-        hide={t('volumes.deleted.hide')}
-      >
-        <Alert severity="warning" className={classes.warning}>
-          {visibleText(item.warning)}
-        </Alert>
-        <TargetCluster.Provider value={item.ref.cluster}>
-          <CopyBlock
-            title={t(
-              item.claims.length > 0
-                ? 'volumes.deleted.command'
-                : copiesCommand,
-            )}
-            text={item.command}
-            copyLabel={t('diagnosis.copyCommand')}
-          />
-        </TargetCluster.Provider>
-      </Collapsible>
+      {item.command && (
+        <Collapsible
+          show={t('volumes.deleted.show')}
+          hide={t('volumes.deleted.hide')}
+        >
+          <Alert severity="warning" className={classes.warning}>
+            {visibleText(item.warning)}
+          </Alert>
+          <TargetCluster.Provider value={item.ref.cluster}>
+            <CopyBlock
+              title={t(
+                item.claims.length > 0
+                  ? 'volumes.deleted.command'
+                  : copiesCommand,
+              )}
+              text={item.command}
+              copyLabel={t('diagnosis.copyCommand')}
+            />
+          </TargetCluster.Provider>
+        </Collapsible>
+      )}
     </>
   );
 }

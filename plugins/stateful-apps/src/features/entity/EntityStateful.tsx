@@ -22,6 +22,7 @@ import { useKubernetesLacks } from '../../hooks/useKubernetesLacks';
 import { useText } from '../../hooks/useText';
 import { isStatefulAppsAvailable } from '../../isStatefulAppsAvailable';
 import { DeletedApp, DeletedAppAlert } from '../deletedApps/DeletedApp';
+import { LostAppAlerts } from '../deletedApps/LostApp';
 import { ClusterProblems } from '../fleet/ClusterProblems';
 import { OpenManual } from '../manual/ReasonLink';
 import { EntityApps } from './EntityApps';
@@ -116,6 +117,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
   const list = current?.items.length ? current : (lastFound ?? current);
   if (!list) return <BoardSkeleton />;
   const { deleted = [] } = list;
+  const lost = <LostAppAlerts apps={list.lost} />;
   const isLinkUnlisted =
     linked && deleted.every(it => stringifyAppRef(it.ref) !== linked);
   if (list.items.length === 0 && deleted.length > 0 && !isLinkUnlisted) {
@@ -123,6 +125,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
       <>
         {above}
         <ListProblems problems={list.problems} />
+        {lost}
         {deleted.map(app => (
           <Paper key={stringifyAppRef(app.ref)} variant="outlined">
             <DeletedApp app={app} />
@@ -135,6 +138,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
     return (
       <>
         <ListProblems problems={list.problems} />
+        {lost}
         <UnlistedApp id={linked} />
       </>
     );
@@ -143,6 +147,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
     return (
       <>
         {above}
+        {lost}
         <NotFound entity={entity} list={list} />
       </>
     );
@@ -156,6 +161,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
         )}
         problems={list.problems}
       />
+      {lost}
       {deleted.map(app => (
         <Box key={stringifyAppRef(app.ref)} mb={1}>
           <DeletedAppAlert app={app} hasLink />

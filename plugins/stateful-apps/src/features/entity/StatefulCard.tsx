@@ -21,6 +21,7 @@ import { useText } from '../../hooks/useText';
 import { failureModel } from '../../model/failureModel';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { DeletedAppAlert } from '../deletedApps/DeletedApp';
+import { LostAppAlerts } from '../deletedApps/LostApp';
 import { ClusterProblems } from '../fleet/ClusterProblems';
 import { AppLine } from './AppLine';
 import { namesStatefulSet } from './model';
@@ -74,6 +75,7 @@ function AppsCard(props: { hideIfEmpty?: boolean }) {
     const isEmpty =
       !list?.items.length &&
       !list?.deleted &&
+      !list?.lost &&
       !list?.problems?.length &&
       !list?.clusters.some(it => it.state === 'failed');
     if (isEmpty) return <></>;
@@ -115,8 +117,8 @@ function CardBody(props: { entity: Entity }) {
       </div>
     );
   }
-  const { items, clusters, problems, deleted = [] } = state.data;
-  if (items.length + deleted.length === 0) {
+  const { items, clusters, problems, deleted = [], lost } = state.data;
+  if (items.length + deleted.length === 0 && !lost) {
     const title = t('notFound.title', { entity: props.entity.metadata.name });
     return (
       <>
@@ -128,6 +130,7 @@ function CardBody(props: { entity: Entity }) {
   return (
     <>
       <ListProblems problems={problems} />
+      <LostAppAlerts apps={lost} />
       {deleted.map(app => (
         <Box key={stringifyAppRef(app.ref)} mb={1}>
           <DeletedAppAlert app={app} hasLink />

@@ -10,9 +10,10 @@ import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 
-/** The sets that only retained VolumeSnapshotContents still hold, and the commands that import each. */
+/** The sets that only retained VolumeSnapshotContents or the backend's records still hold, and the commands that import each. */
 export function RetainedSets(props: {
-  cluster: string;
+  /** Where the commands run. Absent if the sets' cluster is lost. */
+  cluster?: string;
   sets: RetainedSetsView | undefined;
 }) {
   const t = useText();
@@ -20,14 +21,21 @@ export function RetainedSets(props: {
   if (!props.sets) return null;
   const { items, omitted } = props.sets;
   const open = items.find(it => it.name === openName);
-  const title = t('volumes.retained.title');
+  const isRecorded = items.some(it => it.isRecorded);
+  const title = t(
+    isRecorded ? 'volumes.retained.recordedTitle' : 'volumes.retained.title',
+  );
   return (
     <Box my={2}>
       <Typography component="p" variant="subtitle2">
         {title}
       </Typography>
       <Typography variant="body2">
-        {t('volumes.retained.description')}
+        {t(
+          isRecorded
+            ? 'volumes.retained.recorded'
+            : 'volumes.retained.description',
+        )}
       </Typography>
       <SmallTable
         label={title}
@@ -59,9 +67,14 @@ export function RetainedSets(props: {
       {open && (
         <TargetCluster.Provider value={props.cluster}>
           <CopyBlock
-            title={t('volumes.retained.command', {
-              set: visibleText(open.name),
-            })}
+            title={t(
+              props.cluster
+                ? 'volumes.retained.command'
+                : 'volumes.retained.commandElsewhere',
+              {
+                set: visibleText(open.name),
+              },
+            )}
             text={open.command}
             copyLabel={t('diagnosis.copyCommand')}
           />
@@ -69,7 +82,12 @@ export function RetainedSets(props: {
       )}
       {omitted && (
         <Typography variant="body2">
-          {t('volumes.retained.omitted', { total: String(omitted) })}
+          {t(
+            isRecorded
+              ? 'volumes.retained.omittedRecorded'
+              : 'volumes.retained.omitted',
+            { total: String(omitted) },
+          )}
         </Typography>
       )}
     </Box>
