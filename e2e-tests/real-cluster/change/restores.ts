@@ -152,7 +152,7 @@ export async function unreadableAndRestored(app: ChangedApp): Promise<void> {
     );
   });
   await app.step("the manual's commands lead to the backup", async () => {
-    // The copy that `kubectl debug` creates has no labels, probes or owner.
+    // The manual's pod has no labels, probes or owner.
     await app.rules({ 'pod-label': 'off', probes: 'off', owners: 'off' });
     const commands = await documentedCommands(
       app.run.checkout,

@@ -97,7 +97,7 @@ async function play(app: ChangedApp, directory: string): Promise<void> {
       `${proxy}/https:app-0:8501/proxy/v1/status/leader`,
     );
   });
-  await app.step('it is backed up without a request', () =>
+  await app.step('it is backed up without a request, and Protected', () =>
     eventually(
       240_000,
       async () => {
@@ -105,6 +105,8 @@ async function play(app: ChangedApp, directory: string): Promise<void> {
           `${appPath(ref)}/backups`,
         )) as BackupsView;
         assert.equal(view.items[0]?.trigger, 'schedule', JSON.stringify(view));
+        const { protection } = await run.api.app(ref);
+        assert.equal(protection?.state, 'protected', protection?.reason);
       },
       3_000,
     ),

@@ -2,9 +2,10 @@ import { missingStorage } from '../cluster/prerequisites';
 import { playAsOwner } from '../disasters/disastersSurvived';
 import { Skip } from '../Report';
 import { Run } from '../Run';
-import { keysRead } from './etcd';
+import { keysRead, newestRestored } from './etcd';
 import { lossFollowed, nodeNotSurvived, nodeSurvived } from './losses';
 import { tableBroughtBack } from './postgres';
+import { keyBroughtBack } from './redis';
 import { withSnapshotClass } from './snapshotClass';
 
 /** Protects apps with snapshots, loses their data and gets it back, as a plain owner. */
@@ -19,6 +20,7 @@ export async function appsProtected(run: Run): Promise<void> {
       run,
       [
         { postgres: tableBroughtBack, etcd: keysRead, loss: lossFollowed },
+        { redis: keyBroughtBack, lagging: newestRestored },
         { node: nodeSurvived },
         { local: nodeNotSurvived },
       ],

@@ -4,7 +4,7 @@ import { onAppPage } from '../backend/browser';
 import { OwnedApp } from '../disasters/OwnedApp';
 import { deploy, sql } from '../disasters/postgres';
 import { eventually } from '../settle';
-import { deleteCopy, followRecipe, openCopy } from './recipe';
+import { assertNoPort, deleteCopy, followRecipe, openCopy } from './recipe';
 
 /** Commits a row every 20 ms, until the table is dropped. */
 const WRITER =
@@ -71,6 +71,7 @@ export async function tableBroughtBack(app: OwnedApp): Promise<void> {
       database: 'postgres',
       table: 'orders',
     });
+    await assertNoPort(app);
     const restored = await rows();
     assert(restored >= acknowledged, `${restored} of ${acknowledged} rows.`);
     assert.equal(await sql(app, 'select max(id) from orders'), `${restored}`);

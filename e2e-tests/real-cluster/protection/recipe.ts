@@ -6,7 +6,7 @@ import { OwnedApp } from '../disasters/OwnedApp';
 import { commandsIn } from '../documented';
 import { eventually } from '../settle';
 
-const PAGES = ['snapshots.md', 'databases.md'];
+const PAGES = ['snapshots.md', 'databases.md', 'without-snapshots.md'];
 
 /**
  * Runs the commands below a heading of the manual.
@@ -63,6 +63,15 @@ export async function openCopy(app: OwnedApp, snapshot: string): Promise<void> {
   );
   assert.match(endpoints, /-0\b/);
   assert.doesNotMatch(endpoints, /-copy/);
+}
+
+/** Nothing in the copy listens on TCP, where it would need no password. */
+export async function assertNoPort(app: OwnedApp): Promise<void> {
+  const sockets = await app.kubectl(
+    ...['exec', `${app.ref.name}-copy`, '--', 'sh', '-c', 'cat /proc/net/tcp*'],
+  );
+  // The kernel writes the state LISTEN as 0A.
+  assert.doesNotMatch(sockets, / 0A /);
 }
 
 /** Deletes the copy, and waits until its pod and PVCs are gone. */

@@ -1,11 +1,9 @@
 import { LeftoverClaimsView } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
-import { setRules } from '../cluster/admissionRules';
 import { OwnedApp } from '../disasters/OwnedApp';
-import { FOR_MANUAL_POD } from '../documented';
+import { followEtcdRestore } from '../protection/etcd';
 import { capture, visit } from '../protection/pages';
 import { followRecipe, openCopy } from '../protection/recipe';
-import { peerUrl } from '../quorums/etcd';
 import { eventually } from '../settle';
 import { Database, FIVE_APPS } from './fiveApps';
 import { restoreFollowingStatus } from './scaledPatroni';
@@ -73,34 +71,26 @@ function importedSnapshot(app: OwnedApp) {
 }
 
 async function restoreEtcd({ app, manifest }: Member): Promise<void> {
-  const objects = await manifest(app);
-  await app.apply(objects);
+  await app.apply(await manifest(app));
   await app.ready();
-  const { name, set } = await importedSnapshot(app);
+  const { set } = await importedSnapshot(app);
   const { guards } = await app.plan({
     repair: 'restore-volumes',
     snapshot: set!,
   });
   assert.match(guards[0].sentence, /snapshots.md#restore-etcd/);
-  await setRules(app.run.kubectl, app.ref.namespace, {
-    ...FOR_MANUAL_POD,
-    'pvc-label': 'off',
-  });
-  await followRecipe(app, 'Restore etcd', {
-    'initial-cluster': [0, 1, 2]
-      .map(it => `etcd-${it}=${peerUrl(`etcd-${it}`, 'etcd')}`)
-      .join(),
-    image: objects.at(-1)!.spec.template.spec.containers[0].image,
-    template: 'data',
-    class: app.run.storage.storageClass!,
-    size: '1Gi',
-    directory: 'etcd',
-    snapshot: name,
-  });
+  const { items = [] } = (await app.view()).snapshots ?? {};
+  await followEtcdRestore(
+    app,
+    items.map(it => it.name),
+  );
 }
 
 /** Creates the app at 0 replicas, takes the restore that its status offers, and scales it up. */
-async function restoreFromStatus({ app, manifest }: Member): Promise<void> {
+export async function restoreFromStatus({
+  app,
+  manifest,
+}: Pick<Member, 'app' | 'manifest'>): Promise<void> {
   const objects = await manifest(app);
   const { spec } = objects.find(it => it.kind === 'StatefulSet')!;
   const scale = { repair: 'scale', replicas: spec.replicas as number } as const;
