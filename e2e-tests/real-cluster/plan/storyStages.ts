@@ -19,6 +19,7 @@ import { zonalDisk } from '../nodes/zonalDisk';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { appsProtected } from '../protection/appsProtected';
+import { dumpRestored } from '../protection/dump';
 import { appsRestored } from '../restores/appsRestored';
 import { majorityEmptied } from '../quorums/majorityEmptied';
 import { natsQueried } from '../members/natsQueried';
@@ -56,6 +57,7 @@ export const LONG_STORIES = [
   stories('deleted', appsDeleted),
   stories('gitops', syncedWithFlux),
   stories('protection', appsProtected),
+  stories('dump', run => playAsOwner(run, [{ dump: dumpRestored }])),
   stories('velero', veleroRead),
   stories('restores', appsRestored),
   // These run last, because they cut the power of nodes.
