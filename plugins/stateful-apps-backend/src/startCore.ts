@@ -20,6 +20,7 @@ import {
   readVeleroNamespaces,
   ToolWatches,
 } from './protection/tools/ToolWatches';
+import { VeleroSnapshots } from './protection/tools/VeleroSnapshots';
 import { startWatching } from './watch/startWatching';
 
 /** Starts to watch and assess apps. It also creates those parts of features that a status reads or feeds. */
@@ -46,10 +47,16 @@ export async function startCore(
     onObserve: (inputs, view) => recorder.observe(inputs, view),
   });
   const providers = given.memberHealth.list(context.logger);
+  const veleroSnapshots = new VeleroSnapshots(context);
   const fleet = startWatching(
     context,
     providers,
-    options => new ToolWatches(options, readVeleroNamespaces(context.config)),
+    options =>
+      new ToolWatches(
+        options,
+        readVeleroNamespaces(context.config),
+        veleroSnapshots,
+      ),
   );
   teardown.add(() =>
     Promise.all([recorder.stop(), fleet.stop(), runStatus.runs.stop()]),
@@ -90,6 +97,12 @@ export async function startCore(
     remoteSnapshots,
     timelines,
   };
-  const memories = [history.history, history.lineages, timelines, table];
+  const memories = [
+    history.history,
+    history.lineages,
+    timelines,
+    table,
+    veleroSnapshots,
+  ];
   return { core, runStatus, statuses, recorder, metrics, memories };
 }

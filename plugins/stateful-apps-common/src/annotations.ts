@@ -61,6 +61,7 @@ export const ANNOTATION_ACCEPTED_LOSS = 'stateful-apps.io/accepted-loss';
 /**
  * On a StatefulSet, as an annotation: the volumes that hold only caches,
  * separated by commas. Their loss is not reported, and they need no protection.
+ * On a CronJob: the volumes that do not store its copies.
  *
  * @public
  */
@@ -82,6 +83,13 @@ export const ANNOTATION_BACKUP_CRONJOB = 'stateful-apps.io/backup-cronjob';
  * @public
  */
 export const ANNOTATION_COPY_LOCATION = 'stateful-apps.io/copy-location';
+
+/** On a StatefulSet, as an annotation: `true` if the app restores from files that were copied while it ran. @public */
+export const ANNOTATION_TOLERATES_FILE_COPY =
+  'stateful-apps.io/tolerates-file-copy';
+
+/** On a StatefulSet, as an annotation: the VolumeSnapshotClass for its snapshots. @public */
+export const ANNOTATION_SNAPSHOT_CLASS = 'stateful-apps.io/snapshot-class';
 
 /**
  * On a StatefulSet, as an annotation: hosts that an operator confirms are

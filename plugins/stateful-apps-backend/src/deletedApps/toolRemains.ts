@@ -5,7 +5,7 @@ import { ClusterWatcher } from '../watch/types';
 import { KnownApp } from './KnownApps';
 
 /**
- * Other tools' backups with the PVCs that an app no longer has.
+ * Other tools' backups with an app's PVCs.
  *
  * @param kept - The PVCs that remain.
  */
@@ -15,13 +15,17 @@ export function toolRemains(
   kept: readonly string[],
   now: number,
 ): Pick<AppRemains, 'restores'> & { isUnknown?: boolean } {
-  const names = last.claims.filter(it => !kept.includes(it));
+  const names = last.claims;
   if (names.length === 0 || !watcher?.tools) return {};
   const { copies, isUnknown } = watcher.tools.copiesOf(namespace, names);
   const lost = names.map(name => {
     const pod = `${app}-${name.split('-').at(-1)}`;
+    const { uid } =
+      watcher.store.find('persistentvolumeclaims', name, namespace) ?? {};
     return {
       name,
+      mayBeCsi: true,
+      ...(uid && kept.includes(name) && { present: { uid, pods: [] } }),
       uids: last.claimUids ?? [],
       since: last.claimsSince ?? last.createdAt,
       until: deletedAt ?? new Date(now).toISOString(),

@@ -104,6 +104,12 @@ export function appGauges(sources: AppSources): Gauge[] {
       },
     },
     {
+      name: 'stateful_apps.app.protection_stated',
+      description:
+        "1 if only a CronJob's exit code makes the app Protected. No series for other apps.",
+      read: () => perApp(it => (it.view.protection?.isStated ? 1 : undefined)),
+    },
+    {
       name: 'stateful_apps.failure_tolerance',
       description:
         'Members that can fail before writes stop. 0 without a leader, -1 if unknown.',

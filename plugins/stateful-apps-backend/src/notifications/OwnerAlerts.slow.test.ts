@@ -357,4 +357,23 @@ describe('alerts to owners', () => {
     await wait(30 * MINUTE);
     expect(titles()).toEqual(['Your apps have 3 problems']);
   });
+
+  it('sends one digest for the apps that an upgrade no longer calls Protected', async () => {
+    const migration = require('../../migrations/20270110_b_velero_snapshots');
+    for (const name of ['a', 'b', 'c'])
+      show({ protection: { state: 'protected' } }, name);
+    await wait(MINUTE);
+    const app = { cluster: 'one', namespace: 'course', name: 'a' };
+    await knex('known_apps').insert({ ...app, uid: 'a', record: '{}' });
+    await migration.down(knex);
+    await migration.up(knex);
+    await restart();
+    const tools = [{ name: 'CronJob dump', state: 'failing', reason: 'Gone.' }];
+    show({ protection: { state: 'unknown', code: 'LocationUnknown' } }, 'a');
+    await wait(2 * MINUTE);
+    show({ protection: { state: 'failing', tools } }, 'b');
+    show({ protection: { state: 'protected' } }, 'c');
+    await wait(30 * MINUTE);
+    expect(titles()).toEqual(['Your apps have 2 problems']);
+  });
 });

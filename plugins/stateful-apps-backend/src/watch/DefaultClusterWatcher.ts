@@ -292,6 +292,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
   #apply(event: StoreEvent): void {
     const { cluster, onChange } = this.#options;
     const progressed = new Set<string>();
+    this.tools?.observe(event);
     this.#touch(applyEvent(this.#store, event, progressed));
     if (progressed.size > 0)
       onChange({ type: 'progress', cluster, touched: progressed });

@@ -16,14 +16,18 @@ export function contentOf(
   return content && isImportOf(snapshot, content) ? content : undefined;
 }
 
-/** Completes an import from its content, and from the original content while that exists. */
+/** Adds what a snapshot's content says. An import also gets the facts of the original content, while that exists. */
 export function withContent(
   store: ClusterStore,
   snapshot: VolumeSnapshotFacts,
 ): VolumeSnapshotFacts {
-  const content = contentOf(store, snapshot);
-  if (!content) return snapshot;
+  const content = snapshot.importedFrom
+    ? contentOf(store, snapshot)
+    : store.find('volumesnapshotcontents', snapshot.contentName ?? '');
+  if (content?.snapshot.uid !== snapshot.uid) return snapshot;
   const { driver, isRetained, handle } = content;
+  if (!snapshot.importedFrom)
+    return { ...snapshot, content: { driver, isRetained } };
   const original = store
     .contentsIn(content.snapshot.namespace)
     .find(

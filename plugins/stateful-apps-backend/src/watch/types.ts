@@ -167,6 +167,8 @@ export interface WatchCounters {
 /** What other backup tools have in one cluster. */
 export interface ToolLookup {
   of(set: StatefulSetFacts): ToolInputs;
+  /** Gets every change, also of objects that the store omits. */
+  observe(event: StoreEvent): void;
   /** The copies of PVCs whose app is gone. With `isUnknown`, there may be more. */
   copiesOf(
     namespace: string,

@@ -5,14 +5,15 @@ import { CopyLocation } from '../model';
 export interface SnapshotDriver {
   name: RegExp;
   location: CopyLocation;
-  /** Another location, if a parameter of the VolumeSnapshotClass or the StorageClass matches. */
-  unless?: {
+  /** Other locations. The first applies whose parameter of the VolumeSnapshotClass or the StorageClass matches. */
+  unless?: Array<{
     of: 'snapshotClass' | 'storageClass';
     /** In lower case. */
     key: string;
+    /** An absent parameter is empty. */
     value: RegExp;
     location: CopyLocation;
-  };
+  }>;
   /** Set if it copies the live files one after another. */
   isNotAtomic?: true;
   /** A parameter that the StorageClass needs, and what happens without it. */
@@ -26,12 +27,15 @@ const when = (
   of: 'snapshotClass' | 'storageClass' = 'snapshotClass',
 ) => ({ of, key, value, location });
 
+/** Portworx and Mayastor keep one replica by default. */
+const ONE_REPLICA = when('repl', /^1?$/, 'node', 'storageClass');
+
 /** An administrator states the location of any other driver. */
 export const SNAPSHOT_DRIVERS: readonly SnapshotDriver[] = [
   {
     name: /^ebs\.csi\.(aws|eks\.amazonaws)\.com$/,
     location: 'remote',
-    unless: when('outpostarn', /./, 'storage'),
+    unless: [when('outpostarn', /./, 'storage')],
   },
   { name: /^pd\.csi\.storage\.gke\.io$/, location: 'remote' },
   { name: /^dobs\.csi\.digitalocean\.com$/, location: 'remote' },
@@ -39,24 +43,27 @@ export const SNAPSHOT_DRIVERS: readonly SnapshotDriver[] = [
     // AKS deletes the default resource group with the cluster.
     name: /^disk\.csi\.azure\.com$/,
     location: 'storage',
-    unless: when('resourcegroup', /./, 'remote'),
+    unless: [when('resourcegroup', /./, 'remote')],
   },
   {
     name: /^cinder\.csi\.openstack\.org$/,
     location: 'storage',
-    unless: when('type', /^backup$/, 'remote'),
+    unless: [when('type', /^backup$/, 'remote')],
   },
   { name: /(^|\.)(rbd|cephfs)\.csi\.ceph\.com$/, location: 'storage' },
   { name: /^csi\.vsphere\.vmware\.com$/, location: 'storage' },
   {
     name: /^pxd\.portworx\.com$/,
     location: 'storage',
-    unless: when('csi.openstorage.org/snapshot-type', /^cloud$/, 'remote'),
+    unless: [
+      when('csi.openstorage.org/snapshot-type', /^cloud$/, 'remote'),
+      ONE_REPLICA,
+    ],
   },
   {
     name: /^driver\.longhorn\.io$/,
     location: 'remote',
-    unless: when('type', /^snap$/, 'volume'),
+    unless: [when('type', /^snap$/, 'volume'), when('type', /^bi$/, 'storage')],
   },
   { name: /^topolvm\.io$/, location: 'node' },
   {
@@ -73,7 +80,7 @@ export const SNAPSHOT_DRIVERS: readonly SnapshotDriver[] = [
   {
     name: /^io\.openebs\.csi-mayastor$/,
     location: 'storage',
-    unless: when('repl', /^1$/, 'node', 'storageClass'),
+    unless: [ONE_REPLICA],
   },
   { name: /^hostpath\.csi\.k8s\.io$/, location: 'node', isNotAtomic: true },
   { name: /^nfs\.csi\.k8s\.io$/, location: 'storage', isNotAtomic: true },
@@ -84,13 +91,15 @@ export function projectDriverParameters(
   driver: string,
   raw: unknown,
 ): { parameters?: Record<string, string> } {
-  const { unless, requires } =
+  const { unless = [], requires } =
     SNAPSHOT_DRIVERS.find(it => it.name.test(driver)) ?? {};
+  // One driver can serve several storage clusters, as Ceph's does.
+  const keys = ['clusterid', requires?.key, ...unless.map(it => it.key)];
   const entries = Object.entries(
     asTextMap(raw, {
       entries: 4,
       valueLength: 256,
-      accept: key => [unless?.key, requires?.key].includes(key.toLowerCase()),
+      accept: key => keys.includes(key.toLowerCase()),
     }),
   ).map(([key, value]) => [key.toLowerCase(), value]);
   return entries.length > 0 ? { parameters: Object.fromEntries(entries) } : {};

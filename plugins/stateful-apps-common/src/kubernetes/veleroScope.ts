@@ -1,5 +1,8 @@
 import { VeleroScope } from '../model';
 
+/** The label of Velero's default VolumeSnapshotClass, and the annotation that chooses another. */
+export const VELERO_CLASS = 'velero.io/csi-volumesnapshot-class';
+
 /** Whether an entry of a Backup's namespaces is a glob. */
 export const isGlob = (entry: string): boolean => /[*?[{]/.test(entry);
 

@@ -63,3 +63,11 @@ export function escapeMarkdown(text: string): string {
 export function splitNames(text: string): string[] {
   return text.split(/[\s,;"'[\]]+/).filter(item => item !== '' && item !== '-');
 }
+
+/** The name that an annotation states, unless it is a word for none. */
+export function statedName(value = ''): string | undefined {
+  const name = value.trim().slice(0, 63);
+  return /^(none|off|false|no|disabled|never|0)?$/i.test(name)
+    ? undefined
+    : name;
+}

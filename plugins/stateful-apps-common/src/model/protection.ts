@@ -84,6 +84,8 @@ export interface SurvivingCopy {
   answer: SurvivalAnswer;
   /** `stated` by an annotation, or `assumed` for unknown storage. Absent if the storage is known. */
   basis?: 'stated' | 'assumed';
+  /** With `stated`: the object or the setting that states it, such as `CronJob dump`. */
+  statedBy?: string;
   /** For `yes`: what took the newest copy that survives, such as `Scheduled snapshots`. */
   source?: string;
   /** For `yes`: when that copy was taken. */
@@ -121,8 +123,10 @@ export interface ProtectionSchedule {
   intervalSeconds: number;
   /** The earliest start of the next run, which is due if this is in the past. Absent with `isRunning`, and while no run can start. */
   nextAt?: string;
-  /** Set while a set of snapshots is being taken. */
+  /** Set while a set of snapshots is being taken, or another tool runs. */
   isRunning?: true;
+  /** Set if the schedule is another tool's, such as `CronJob dump`. */
+  tool?: string;
 }
 
 /** The last time that a backup or a snapshot was read back. @public */
@@ -188,6 +192,6 @@ export interface Protection {
   isStated?: true;
   /** Set if the state is `unknown` until a scheduled run has finished. */
   isPending?: true;
-  /** Set without `schedule`, if a schedule would protect the app or can be changed. */
+  /** Set without a `schedule` of this plugin, if one would protect the app or can be changed. */
   isSchedulable?: true;
 }

@@ -13,9 +13,13 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   claim?: string;
   /** Set for an import, which is a pre-provisioned snapshot: the name of its VolumeSnapshotContent. */
   importedFrom?: string;
-  /** Only for an import that is bound: what that content says. */
+  /** What its VolumeSnapshotContent says. Absent until they are bound, and if contents cannot be read. */
   content?: Pick<SnapshotContentFacts, 'driver' | 'isRetained'>;
   className?: string;
+  /** Only if this plugin took it, and knew where its class stored snapshots then. */
+  copyLocation?: CopyLocation | 'invalid';
+  /** Only if Velero took it: the label with the name of its Backup. */
+  veleroBackup?: string;
   isReady: boolean;
   takenAt?: string;
   restoreBytes?: number;
@@ -29,6 +33,8 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   scheduledSet?: string;
   /** Set once the snapshot controller has passed it to the driver. */
   isBound?: true;
+  /** With `isBound`: the name of its VolumeSnapshotContent. */
+  contentName?: string;
   /** Set once the storage has fixed its content, which can be hours before it is ready. */
   isCut?: true;
   /** Only if this plugin took it: the revision of the pod template. */
@@ -55,8 +61,10 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
 export interface VolumeSnapshotClassFacts extends ObjectFacts {
   driver: string;
   isDefault: boolean;
+  /** Set if its label makes it Velero's class for the driver. */
+  isVeleroDefault?: true;
   deletionPolicy: string;
-  /** The parameters that `SNAPSHOT_DRIVERS` reads, with their keys in lower case. */
+  /** The parameters that `SNAPSHOT_DRIVERS` reads and `clusterid`, with their keys in lower case. */
   parameters?: Record<string, string>;
   /** What `stateful-apps.io/copy-location` states. */
   copyLocation?: CopyLocation | 'invalid';

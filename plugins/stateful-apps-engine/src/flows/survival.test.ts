@@ -29,6 +29,7 @@ function scheduled(storage: any = {}, options: any = POSTGRES): any {
   };
   app.snapshots.items.forEach((it, at) => {
     it.auto = { claimUid: app.claims[at].uid, setSize: app.claims.length };
+    it.content = { driver, isRetained: policy === 'Retain' };
   });
   app.snapshots.classes = [
     projectObject('volumesnapshotclasses', {
@@ -187,7 +188,7 @@ it.each([
 
 it('trusts copied files only of a stopped database', () => {
   const app = scheduled({ driver: 'nfs.csi.k8s.io' });
-  expect(notes(app)).toContain('one after another');
+  expect(notes(app)).toContain('files while it runs');
   app.snapshots.items[0].isOfStoppedApp = true;
   expect(protection(app).state).toBe('protected');
 });
@@ -289,4 +290,114 @@ it.each([
   expect((steps[0].action as any).manifest.spec.containers[0].image).toBe(
     image,
   );
+});
+
+const answers = app => Object.values(protection(app).survives!).join(' ');
+const MAYASTOR = 'io.openebs.csi-mayastor';
+const PORTWORX = 'pxd.portworx.com';
+
+it.each([
+  [{ driver: PORTWORX, volume: { repl: '1' } }, 'yes no no no'],
+  [{ driver: PORTWORX, volume: { repl: '3' } }, 'yes yes no no'],
+  [{ driver: MAYASTOR }, 'yes no no no'],
+  [{ driver: MAYASTOR, stated: 'storage' }, 'yes no no no'],
+  [{ driver: MAYASTOR, volume: { repl: '2' } }, 'yes yes no no'],
+  [
+    { driver: 'driver.longhorn.io', parameters: { type: 'bi' } },
+    'yes yes no no',
+  ],
+  [{ driver: 'zfs.csi.openebs.io', stated: 'node' }, 'yes no no no'],
+])('reads the parameters of %j', (storage, expected) => {
+  expect(answers(scheduled(storage))).toBe(expected);
+});
+
+it.each([
+  ['mongo', undefined, 'unknown'],
+  ['cassandra', undefined, 'unknown'],
+  ['acme/ledger', undefined, 'unknown'],
+  ['acme/ledger', ' True ', 'protected'],
+  ['acme/ledger', 'false', 'unknown'],
+  ['nginx', undefined, 'protected'],
+])(
+  "judges a copy of %s's live files, stated %j, as %s",
+  (image, stated, state) => {
+    const app = scheduled(
+      { driver: 'nfs.csi.k8s.io' },
+      {
+        image,
+        claims: { data: '/data' },
+        metadata: annotated('data-volumes', 'data'),
+      },
+    );
+    if (stated)
+      app.statefulSet.annotations['stateful-apps.io/tolerates-file-copy'] =
+        stated;
+    expect(protection(app).state).toBe(state);
+  },
+);
+
+describe('a class that is changed after a set was taken', () => {
+  const take = app =>
+    planRepair(app, { repair: 'snapshot-volumes', name: 'next' }).steps.find(
+      it => it.action.type === 'take-snapshots',
+    )!.action as any;
+  function taken(stated: string) {
+    const app = scheduled({ driver: 'acme.example', stated });
+    const [{ metadata }] = take(app).manifests;
+    app.snapshots.items[0].copyLocation = projectObject('volumesnapshots', {
+      metadata: { ...metadata, uid: 'next' },
+    })!.copyLocation;
+    return app;
+  }
+
+  it('does not make the set survive more', () => {
+    const app = taken('node');
+    Object.assign(app.snapshots.classes[0], {
+      deletionPolicy: 'Retain',
+      copyLocation: 'remote',
+    });
+    expect(answers(app)).toBe('yes no no no');
+    delete app.snapshots.items[0].content;
+    expect(answers(app)).toBe('yes no unknown no');
+  });
+
+  it('corrects a statement that promised too much', () => {
+    const app = taken('remote');
+    app.snapshots.classes[0].copyLocation = 'node';
+    expect(answers(app)).toBe('yes no no no');
+  });
+
+  it('says nothing about the set once it is created again', () => {
+    const app = taken('remote');
+    Object.assign(app.snapshots.classes[0], {
+      copyLocation: 'node',
+      creationTimestamp: '2099-01-01T00:00:00Z',
+    });
+    expect(answers(app)).toBe('yes yes no yes');
+    delete app.snapshots.items[0].copyLocation;
+    expect(protection(app).code).not.toBe('Covered');
+  });
+
+  it("takes the class of the PVC's storage cluster, or the one that the app names", () => {
+    const driver = 'rbd.csi.ceph.com';
+    const app = scheduled({ driver, volume: { clusterID: 'b' } });
+    const classOf = (name: string, clusterID: string) =>
+      projectObject('volumesnapshotclasses', {
+        metadata: { name, uid: name },
+        driver,
+        parameters: { clusterID },
+      });
+    const chosen = () => take(app).manifests[0].spec.volumeSnapshotClassName;
+    app.snapshots.classes = [
+      { ...classOf('first', 'a'), isDefault: true },
+      classOf('second', 'b'),
+    ];
+    expect(chosen()).toBe('second');
+    app.snapshots.classes.push(classOf('third', 'b'));
+    const { annotations } = app.statefulSet;
+    annotations['stateful-apps.io/snapshot-class'] = ' Third ';
+    expect(chosen()).toBe('third');
+    annotations['stateful-apps.io/snapshot-class'] = 'first';
+    expect(assessApp(app, 1).snapshots!.unavailable).toContain('names no');
+  });
 });

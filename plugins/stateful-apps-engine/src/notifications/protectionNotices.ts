@@ -16,6 +16,9 @@ const FAILING = 'failing';
 /** Recorded, so that its end is noticed after a restart too. */
 export const WAS_PROTECTED = 'protected';
 
+/** A problem that only an upgrade has shown waits for that upgrade's digest. */
+const REVEALED = { delayMs: 0, existedAt: 0 };
+
 const ended = (title: string, description: string): Finding => ({
   delayMs: 0,
   notice: { title, description, severity: 'low' },
@@ -98,7 +101,7 @@ const failingTools = ({ protection }: AppView) =>
   protection?.tools?.filter(it => it.state === 'failing') ?? [];
 
 /** Velero or a CronJob fails, even if another copy keeps the app Protected. */
-export const toolAlert: AlertRule = ({ view }, told) => {
+export const toolAlert: AlertRule = ({ view, isUpgrading }, told) => {
   const failing = failingTools(view);
   if (failing.length === 0 && !told) return undefined;
   const name = formatAppName(view.ref);
@@ -106,6 +109,7 @@ export const toolAlert: AlertRule = ({ view }, told) => {
     return {
       told: FAILING,
       delayMs: UNPROTECTED_MS,
+      ...(isUpgrading && !told && REVEALED),
       notice: {
         title: `${failing[0].name} is failing for ${name}`,
         description: failing.map(it => it.reason).join(' '),
@@ -178,7 +182,7 @@ export const protectionAlert: AlertRule = (
 ) => {
   const { ref, verdict, protection, loss } = view;
   if (!protection) return undefined;
-  const { state, reason, isPending, survives } = protection;
+  const { state, code, reason, isPending, survives } = protection;
   const isAlerted = told !== undefined && told !== WAS_PROTECTED;
   if (state === 'protected' && !isAlerted)
     return { told: WAS_PROTECTED, delayMs: 0 };
@@ -189,8 +193,12 @@ export const protectionAlert: AlertRule = (
           reason,
         )
       : undefined;
-  // Earlier releases called every app with current copies Protected.
-  const isRevealed = !told && isUpgrading && survives && !isPending;
+  // An earlier release called it Protected on less evidence. The oldest did not record that.
+  const isRevealed =
+    isUpgrading &&
+    !isAlerted &&
+    !isPending &&
+    (told ? code !== 'Unreadable' : survives);
   const isCovered =
     verdict.state === 'needs-person' ||
     isFailing(schedule) ||
@@ -203,7 +211,7 @@ export const protectionAlert: AlertRule = (
     told: 'unprotected',
     phase: `${isAwaited}`,
     delayMs: isAwaited ? RECENT_BACKUP_MS : UNPROTECTED_MS,
-    ...(isRevealed && { delayMs: 0, existedAt: 0 }),
+    ...(isRevealed && REVEALED),
     notice: {
       title: `${formatAppName(ref)} is no longer protected`,
       description: reason,

@@ -1,21 +1,11 @@
-import {
-  LOSS_KINDS,
-  LossKind,
-  memoize,
-  ProtectedVolume,
-  Protection,
-  SurvivalAnswer,
-  SurvivingCopy,
-} from '../common';
+import { LossKind, memoize, ProtectedVolume, Protection } from '../common';
 import { AssessContext } from '../status/context';
 import { SURVIVES_NOTHING } from '../status/volumes/snapshotStorage';
 import { appData } from './evidence/appData';
 import { doubtAbout, whyNotOnClaims } from './evidence/doubts';
-import { Copy, covers } from './evidence/Source';
+import { Copy, covers, isInFuture } from './evidence/Source';
+import { ANSWERS, perLoss, UNKNOWN } from './evidence/stores';
 import { reportsOf } from './reports';
-
-/** From best to worst. */
-const ANSWERS: readonly SurvivalAnswer[] = ['yes', 'unknown', 'no'];
 
 /** The copy with the best answer for a loss, and of those the newest. */
 export function bestCopy(
@@ -32,19 +22,16 @@ export function bestCopy(
     )[0];
 }
 
-export const perLoss = <T>(valueOf: (loss: LossKind) => T) =>
-  Object.fromEntries(LOSS_KINDS.map(it => [it, valueOf(it)])) as Record<
-    LossKind,
-    T
-  >;
-
-const UNKNOWN = perLoss((): SurvivingCopy => ({ answer: 'unknown' }));
-
 /** A copy that may lack the data promises nothing. Each source is doubted alone, so that it cannot spoil another. */
 function withDoubts(context: AssessContext, copies: Copy[]): Copy[] {
-  if (copies.length === 0 || copies[0].isWhole) return copies;
-  if (whyNotOnClaims(context)) return [];
-  const shared = doubtAbout(context, copies);
+  if (copies.length === 0) return copies;
+  const [{ isWhole }] = copies;
+  if (!isWhole && whyNotOnClaims(context)) return [];
+  const early = copies.find(it => isInFuture(it.takenAt, context.now));
+  const ofData = isWhole ? undefined : doubtAbout(context, copies);
+  const shared = early
+    ? `${early.source}: the time ${early.takenAt} is in the future, so the age of the copy is unknown. Check the cluster's clocks.`
+    : ofData;
   return copies.map(copy => {
     const { doubt = shared, survives } = copy;
     if (!doubt) return copy;

@@ -57,6 +57,7 @@ export const judgeCopies = memoize(
     const cells = required.flatMap(loss =>
       volumes.map(it => ({
         loss,
+        name: it.name,
         ...it[loss],
         copy: bestCopy(copies, it.name, loss)!,
       })),
@@ -86,8 +87,18 @@ export const judgeCopies = memoize(
     const sound = copies.filter(it => !it.doubt && !it.whyUnusable);
     const sources = [...new Set(sound.map(it => it.source))];
     const summary = sources.length === 1 && sound[0].summary;
+    // A checked copy may cover the data, and still be lost with it.
+    const isStated = cells.some(({ name, loss }) =>
+      sound.every(
+        it =>
+          it.isStated ||
+          !covers(it, name) ||
+          it.survives[loss].answer !== 'yes',
+      ),
+    );
     return {
       code: 'Covered',
+      ...(isStated && { isStated }),
       reason: summary
         ? summary + describeLimits(context, 'The copies')
         : `${listNames(sources)} cover all data.${describeLimits(context, 'They')}`,

@@ -145,7 +145,7 @@ describe('a snapshot schedule', () => {
     const app = scheduled();
     const row = summarizeApp({ ...assessApp(app, 1), ...overviewOf(app) });
     expect(row.protection?.reason).toMatch(/are lost with the namespace/);
-    app.snapshots.classes[0].deletionPolicy = 'Retain';
+    app.snapshots.items[0].content = { isRetained: true };
     expect(protection(app).reason).toMatch(/are lost with the cluster\.$/);
   });
 
@@ -190,7 +190,7 @@ it.each([
 ])(
   'judges Consul with a schedule (%s) and the status %s',
   (isScheduled, state, expected) => {
-    const backups = { isScheduled, status: { state } };
+    const backups = { isScheduled, status: { state }, location: 'storage' };
     expect(
       answers({ ...loadFixture('consul-persistent-healthy'), backups }),
     ).toEqual(answersFor(expected));
@@ -264,4 +264,31 @@ it('says that the snapshots of etcd are restored by hand', () => {
     /by hand.*snapshots\.md#restore-etcd/,
   );
   expect(reasonOf({})).not.toContain('by hand');
+});
+
+it.each([
+  [{}, 'LocationUnknown', { answer: 'unknown' }],
+  [{ location: 'remote' }, 'Covered', { answer: 'yes' }],
+  [
+    { location: 'node', isLocationStated: true },
+    'LocalOnly',
+    { answer: 'no', statedBy: 'statefulApps.backups.store.copyLocation' },
+  ],
+])("judges Consul's backups in the store %j as %s", (store, code, node) => {
+  const backups = { isScheduled: true, status: { state: 'ok' }, ...store };
+  const app = { ...loadFixture('consul-persistent-healthy'), backups };
+  expect(protection(app)).toMatchObject({ code, volumes: [{ node }] });
+});
+
+it('takes no snapshot from the future for evidence', () => {
+  const app = byTool(VELERO);
+  app.snapshots.items[0].takenAt = ago(app, -1000);
+  expect(protection(app)).toMatchObject({ code: 'CopyInDoubt' });
+  expect(protection(app).newestAt).toBeUndefined();
+});
+
+it('links to the recipes if the storage has no snapshots', () => {
+  const app = manual();
+  app.snapshots = { items: [], classes: [] };
+  expect(protection(app).reason).toContain('docs/without-snapshots.md');
 });

@@ -5,6 +5,7 @@ import { hasLostData } from '../status/losses/openLoss';
 import { toolCopiesOfLosses } from '../status/losses/toolCopies';
 import { usableSnapshots, whyNeverRestored } from '../status/volumes/snapshots';
 import { currentCopies } from './currentCopies';
+import { isInFuture } from './evidence/Source';
 import { findGap, reportsOf, toolStatuses } from './reports';
 import { toolRestores } from './restores';
 import { isScheduled, judge, Judged } from './rules';
@@ -60,10 +61,14 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
   );
   const [newestAt] = [...reports, ...restores]
     .flatMap(it => it.takenAt ?? [])
-    .flatMap(it => it ?? [])
+    .flatMap(it => (it && !isInFuture(it, context.now) ? it : []))
     .sort((a, b) => Date.parse(b) - Date.parse(a));
   const judged = judge(context);
-  const { schedule } = reports.find(it => it.schedule) ?? {};
+  const schedule =
+    judged.code === 'NoData' && !isScheduled(context)
+      ? undefined
+      : reports.find(it => it.schedule ?? it.isScheduled)?.schedule;
+  const isOwn = schedule && !schedule.tool;
   const lastRestore = lastRestoreOf(context);
   const { survives, volumes } = currentCopies(context);
   const tools = judged.state === 'no-data' ? [] : toolStatuses(context);
@@ -75,7 +80,7 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
       describeRetention(context),
     ...(newestAt && { newestAt }),
     ...(schedule && { schedule }),
-    ...(!schedule && isSchedulable(context, judged) && { isSchedulable: true }),
+    ...(!isOwn && isSchedulable(context, judged) && { isSchedulable: true }),
     ...(lastRestore && { lastRestore }),
     ...(survives && !hasLostData(context) && { survives, volumes }),
     ...(tools.length > 0 && { tools }),

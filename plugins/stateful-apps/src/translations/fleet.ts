@@ -78,6 +78,7 @@ export const fleetMessages = {
     local: 'Local only',
     unknown: 'Unknown',
     protected: 'Protected',
+    stated: 'Protected (stated)',
     'no-data': 'No data',
     tool: {
       has: '{{source}} has {{claims}} from {{time}}.',
@@ -126,6 +127,7 @@ export const fleetMessages = {
     },
     answer: { yes: 'Yes', no: 'No', unknown: 'Unknown' },
     basis: { stated: 'stated', assumed: 'assumed' },
+    statedBy: 'stated by {{name}}',
   },
   canLoseUnknown: 'unknown',
   canLoseNone: '–',

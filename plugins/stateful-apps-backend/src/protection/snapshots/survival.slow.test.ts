@@ -1,7 +1,7 @@
 import { LOSS_KINDS } from '@stateful-apps/backstage-plugin-common';
 import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import * as fc from 'fast-check';
-import { ToolRig } from '../tools/__testUtils__/ToolRig';
+import { mounting, ToolRig } from '../tools/__testUtils__/ToolRig';
 import { HOUR, MINUTE, ScheduleRig } from './__testUtils__/ScheduleRig';
 import { CLAIMS, SimulatedApp } from './__testUtils__/SimulatedApp';
 
@@ -21,13 +21,14 @@ class World {
   readonly #destroyed = new Set<string>();
   /** The snapshots that were taken of corrupt files. */
   readonly #corrupt = new Set<string>();
-  readonly #seen = new Set<string>();
+  /** The policy of each snapshot's content, which is the class's when it is taken. */
+  readonly #policies = new Map<string, string>();
   isCrashing = false;
 
   constructor(
     readonly app: SimulatedApp,
     private readonly storage: (typeof STORAGE)[number],
-    private readonly deletionPolicy: string,
+    private deletionPolicy: string,
   ) {
     const { driver, isLocal } = storage;
     app.objects.snapshots!.classes = [
@@ -45,16 +46,27 @@ class World {
   }
 
   observe(): void {
-    for (const { uid } of this.app.snapshots) {
-      if (!this.#seen.has(uid) && this.isCrashing) this.#corrupt.add(uid);
-      this.#seen.add(uid);
+    for (const it of this.app.snapshots) {
+      if (this.#policies.has(it.uid)) continue;
+      if (this.isCrashing) this.#corrupt.add(it.uid);
+      this.#policies.set(it.uid, this.deletionPolicy);
+      const isRetained = this.deletionPolicy === 'Retain';
+      it.content = { driver: this.storage.driver, isRetained };
     }
   }
 
-  #destroys(loss: string): boolean {
+  /** An administrator changes the policy of the class. */
+  editClass(): void {
+    this.deletionPolicy =
+      this.deletionPolicy === 'Retain' ? 'Delete' : 'Retain';
+    this.app.objects.snapshots!.classes![0].deletionPolicy =
+      this.deletionPolicy;
+  }
+
+  #destroys(loss: string, uid: string): boolean {
     return (
       (this.storage.diesWith as readonly string[]).includes(loss) ||
-      (loss === 'namespace' && this.deletionPolicy === 'Delete')
+      (loss === 'namespace' && this.#policies.get(uid) === 'Delete')
     );
   }
 
@@ -66,7 +78,7 @@ class World {
         isReady &&
         app.sources.get(uid) === app.claim(name)?.uid &&
         !this.#destroyed.has(uid) &&
-        !(loss && this.#destroys(loss)),
+        !(loss && this.#destroys(loss, uid)),
     );
   }
 
@@ -78,8 +90,8 @@ class World {
   lose(loss: string, names: string[]): boolean {
     if (loss === 'node' && !this.storage.isLocal) return false;
     for (const name of names) {
-      if (this.#destroys(loss))
-        for (const { uid } of this.copiesOf(name)) this.#destroyed.add(uid);
+      for (const { uid } of this.copiesOf(name))
+        if (this.#destroys(loss, uid)) this.#destroyed.add(uid);
       this.app.replaceClaim(name);
     }
     return true;
@@ -94,6 +106,8 @@ const step = fc.record({
     'crash',
     'heal',
     'delete a set',
+    'edit the class',
+    'edit the class',
     'wait',
     'wait',
   ),
@@ -123,6 +137,7 @@ it('promises only what the storage keeps, and reports every loss', async () => {
           await pass(HOUR);
           if (event === 'crash' || event === 'heal')
             app.isCrashing = world.isCrashing = event === 'crash';
+          if (event === 'edit the class') world.editClass();
           if (event === 'delete a set')
             for (const { uid } of app.snapshots.slice(-2)) app.remove(uid);
           const sound = CLAIMS.filter(it => world.hasSoundCopy(it));
@@ -320,5 +335,88 @@ it('promises only what Velero and a CronJob have saved, and raises no false alar
   });
   expect([...seen]).toEqual(
     expect.arrayContaining(['Velero', 'CronJob', 'restore']),
+  );
+});
+
+/** Where a store really is, and what its objects say. Nobody states a bucket's location falsely. */
+const STORES = [
+  { spec: { provider: 'aws' }, diesWith: [] },
+  {
+    spec: { provider: 'aws', config: { s3Url: 'http://minio.minio:9000' } },
+    diesWith: ['node', 'cluster'],
+  },
+  {
+    spec: { provider: 'replicated.com/hostpath' },
+    diesWith: ['node', 'cluster'],
+  },
+];
+
+it("promises nothing of a store on the app's node, or of a dump whose PVC is lost", async () => {
+  const seen = new Set<string>();
+  const play = fc.asyncProperty(
+    fc.constantFrom(...STORES),
+    fc.constantFrom('node', 'storage', 'remote'),
+    fc.array(
+      fc.constantFrom('copy', 'dump', 'dump', 'lose dumps', 'new PVC', 'NFS'),
+      { minLength: 6, maxLength: 10 },
+    ),
+    async ({ spec, diesWith }, stated, events) => {
+      const rig = new ToolRig();
+      for (const it of rig.app.objects.persistentVolumes)
+        it.pinnedToNodes = ['node-1'];
+      rig.schedule();
+      rig.put('backupstoragelocations', 'default', { spec });
+      /** The losses that destroy each copy that exists. */
+      const copies: { bucket?: string[]; dump?: string[] } = {};
+      let claim: { uid: string; diesWith: string[] } | undefined;
+      try {
+        for (const [step, event] of ['new PVC', ...events].entries()) {
+          rig.now += MINUTE;
+          const name = `n${step}`;
+          if (event === 'copy') {
+            rig.backup(name, 0);
+            rig.copy(name);
+            copies.bucket = diesWith;
+          } else if (event === 'dump' && claim) {
+            const volumes = [{ persistentVolumeClaim: { claimName: 'dumps' } }];
+            rig.cronJob(
+              { lastSuccessfulTime: rig.ago(0) },
+              mounting(volumes),
+              stated,
+            );
+            copies.dump = claim.diesWith;
+          } else if (event !== 'dump') {
+            if (claim) rig.gateway.remove('persistentvolumeclaims', claim.uid);
+            claim = copies.dump = undefined;
+          }
+          if (event === 'new PVC' || event === 'NFS') {
+            const node = event === 'NFS' ? [] : ['node'];
+            rig.claim('dumps', node.length > 0 ? 'node-1' : undefined, name);
+            claim = { uid: name, diesWith: [...node, 'namespace', 'cluster'] };
+          }
+          const { state, survives } = await rig.protection();
+          seen.add(state);
+          const promised = LOSS_KINDS.filter(
+            loss =>
+              survives?.[loss] === 'yes' ||
+              (state === 'protected' && loss === 'node'),
+          );
+          expect(
+            promised.filter(loss =>
+              Object.values(copies).every(it => !it || it.includes(loss)),
+            ),
+          ).toEqual([]);
+        }
+      } finally {
+        await rig.stop();
+      }
+    },
+  );
+  await fc.assert(play, {
+    numRuns: Number(process.env.PROPERTY_RUNS ?? 40),
+    endOnFailure: true,
+  });
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['protected', 'unknown', 'failing']),
   );
 });

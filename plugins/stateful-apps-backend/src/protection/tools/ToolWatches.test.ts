@@ -6,6 +6,7 @@ import { HOUR, ToolRig } from './__testUtils__/ToolRig';
 import { dueAfter } from './dueAfter';
 
 const NOT_ASKED = { defaultVolumesToFsBackup: false };
+const UNKNOWN = 'unknown unknown unknown unknown';
 const OPTED_IN = { included: ['www'], excluded: [] };
 
 let rig: ToolRig;
@@ -125,8 +126,8 @@ it.each<Case>([
     },
   ],
   [
-    'unknown',
-    'yet',
+    'unprotected',
+    'b1 excludes the namespace course',
     () => rig.backup('b1', 2, { includedNamespaces: ['other'] }),
   ],
   ...[
@@ -244,17 +245,29 @@ it('joins by a shortened name, and forgets a deleted record', async () => {
   expect((await rig.protection()).state).toBe('failing');
 });
 
-it.each([
-  ['https://s3.example.com', 'yes yes yes yes'],
-  ['http://minio:9000', 'yes yes yes no'],
-  ['http://minio.storage.svc.cluster.local', 'yes yes yes no'],
-  ['http://minio.course.svc:9000', 'yes yes no no'],
-])('a bucket at %s survives: %s', async (s3Url, answers) => {
-  copied();
-  rig.put('backupstoragelocations', 'default', { spec: { config: { s3Url } } });
-  const { survives } = await rig.protection();
-  expect(Object.values(survives!).join(' ')).toBe(answers);
-});
+it.each(
+  [
+    ['https://s3.example.com', 'yes yes yes yes'],
+    ['http://minio:9000', UNKNOWN],
+    ['http://store.storage:9000', UNKNOWN],
+    ['http://10.0.0.7:9000', UNKNOWN],
+    ['http://s3.storage.svc.cluster.local', UNKNOWN],
+    ['http://s3.storage.svc', 'yes yes yes no', 'Storage'],
+    ['http://s3.course.svc:9000', 'yes yes no no', 'storage'],
+    [undefined, UNKNOWN, undefined, 'replicated.com/hostpath'],
+  ].map(it => [it]),
+)(
+  'a bucket survives: %j',
+  async ([s3Url, answers, stated, provider = 'aws']) => {
+    copied();
+    rig.put('backupstoragelocations', 'default', {
+      metadata: { annotations: { 'stateful-apps.io/copy-location': stated } },
+      spec: { provider, config: { s3Url } },
+    });
+    const { survives } = await rig.protection();
+    expect(Object.values(survives!).join(' ')).toBe(answers);
+  },
+);
 
 it("doubts a database's files, but not the dump beside them", async () => {
   const image = { name: 'PostgreSQL', replication: 'primary' };
@@ -264,7 +277,7 @@ it("doubts a database's files, but not the dump beside them", async () => {
   copied();
   expect(await rig.protection()).toMatchObject({
     state: 'unknown',
-    reason: expect.stringContaining("PostgreSQL's files while it ran"),
+    reason: expect.stringContaining("PostgreSQL's files while it runs"),
   });
   rig.cronJob({ lastSuccessfulTime: rig.ago(5) });
   const { state, volumes } = await rig.protection();
@@ -330,6 +343,7 @@ it.each([
   ['@every 1h30m0s', undefined, '2027-01-05T11:30'],
   ['@midnight', undefined, '2027-01-06T00:00'],
   ['5/30 * * * MON-FRI', undefined, '2027-01-05T10:05'],
+  ['30 2 28,29 3 *', 'Europe/Berlin', '2027-03-29T00:30'],
   ['0 3 30 2 *', undefined, undefined],
   ['@every day', undefined, undefined],
 ])('%s in %s is due at %s', (text, zone, due) => {

@@ -1,18 +1,20 @@
 import { Config } from '@backstage/config';
-import { ANNOTATION_BACKUP_CRONJOB } from '@stateful-apps/backstage-plugin-common';
 import {
   CronJobInputs,
   namedClaims,
   namespaceEntryType,
   parseNamespaceList,
+  resolveNodeAffinity,
   StatefulSetFacts,
   ToolInputs,
   VeleroInputs,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { toolCopiesOf } from '@stateful-apps/engine/protection';
 import { OptionalWatches, ToolWatchOptions } from '../../watch/OptionalWatches';
-import { ToolLookup } from '../../watch/types';
-import { dueAfter } from './dueAfter';
+import { backupCronJobOf } from '../../watch/store/affectedStatefulSets';
+import { StoreEvent, ToolLookup } from '../../watch/types';
+import { cronJobTiming } from './timing';
+import { VeleroSnapshots } from './VeleroSnapshots';
 import { VeleroWatches } from './VeleroWatches';
 import { whyUnreadable } from './whyUnreadable';
 
@@ -31,16 +33,17 @@ export class ToolWatches implements ToolLookup {
   constructor(
     private readonly options: ToolWatchOptions,
     veleroNamespaces: readonly string[],
+    stored: Pick<VeleroSnapshots, 'save' | 'load'>,
   ) {
     this.#veleros = [...new Set(veleroNamespaces)].map(
-      it => new VeleroWatches(it, options),
+      it => new VeleroWatches(it, options, stored),
     );
     this.#cronJobs = new OptionalWatches({
       ...options,
       onStates: () =>
         options.touch(
           [...options.store.all('statefulsets')]
-            .filter(it => it.annotations[ANNOTATION_BACKUP_CRONJOB])
+            .filter(backupCronJobOf)
             .map(it => it.uid),
         ),
     });
@@ -63,6 +66,11 @@ export class ToolWatches implements ToolLookup {
     return toolCopies.length > 0 ? { ...inputs, toolCopies } : inputs;
   }
 
+  observe(event: StoreEvent): void {
+    if (event.type === 'upsert' && 'veleroBackup' in event.facts)
+      for (const velero of this.#veleros) velero.observe(event.facts);
+  }
+
   copiesOf(namespace: string, claims: readonly string[]) {
     const velero = this.#veleroOf(namespace, claims);
     const isUnknown = Boolean(velero?.unreadable);
@@ -79,6 +87,7 @@ export class ToolWatches implements ToolLookup {
     return {
       runs: all.flatMap(it => it.runs),
       records: all.flatMap(it => it.records),
+      counted: all.flatMap(it => it.counted),
       unreadable: all.find(it => it.mayApply)?.unreadable,
       mayApply: all.some(it => it.mayApply),
     };
@@ -91,7 +100,7 @@ export class ToolWatches implements ToolLookup {
   }
 
   #cronJobOf(set: StatefulSetFacts): CronJobInputs | undefined {
-    const name = set.annotations[ANNOTATION_BACKUP_CRONJOB]?.slice(0, 63);
+    const name = backupCronJobOf(set);
     if (!name) return undefined;
     const { cluster, store } = this.options;
     const { namespace } = set;
@@ -103,7 +112,20 @@ export class ToolWatches implements ToolLookup {
     if (unreadable) return { name, unreadable };
     const job = store.find('cronjobs', name, namespace);
     if (!job) return { name };
-    const after = job.succeededAt ?? job.creationTimestamp;
-    return { name, job, dueAt: dueAfter(job.cron, after, job.timeZone) };
+    const claims = job.volumes
+      .flatMap(
+        ({ claimName = '' }) =>
+          store.find('persistentvolumeclaims', claimName, namespace) ?? [],
+      )
+      .map(claim => {
+        const volume = store.find('persistentvolumes', claim.volumeName ?? '');
+        return {
+          claim,
+          volume: volume?.nodeSelectorTerms
+            ? resolveNodeAffinity(volume, store.all('nodes'))
+            : volume,
+        };
+      });
+    return { name, job, claims, timing: cronJobTiming(job) };
   }
 }

@@ -45,7 +45,7 @@ export class VeleroRecords {
     return this.#counts.get(backupKey) ?? 0;
   }
 
-  put({ uid, claim, result: given }: VeleroRecordFacts): void {
+  put({ uid, claim, result: given }: Kept & { uid: string }): void {
     if (!claim.uid) return;
     const key = JSON.stringify(given);
     const before = this.#byRecord.get(uid);
@@ -84,7 +84,7 @@ export class VeleroRecords {
   }
 
   /** Removes all other records, as after a list. */
-  retain(uids: ReadonlySet<string>): void {
+  retain(uids: Pick<ReadonlySet<string>, 'has'>): void {
     for (const uid of this.#byRecord.keys())
       if (!uids.has(uid)) this.remove(uid);
   }

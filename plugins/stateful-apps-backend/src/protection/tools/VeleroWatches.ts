@@ -6,35 +6,19 @@ import {
   VeleroLocationFacts,
   VeleroRun,
   VeleroScheduleFacts,
+  VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { createHash } from 'node:crypto';
 import { OptionalWatches, ToolWatchOptions } from '../../watch/OptionalWatches';
 import { affectedStatefulSets } from '../../watch/store/affectedStatefulSets';
 import { StoreEvent } from '../../watch/types';
-import { dueAfter } from './dueAfter';
+import { veleroTiming } from './timing';
+import { isSynced, keysOf, VeleroBackups } from './VeleroBackups';
 import { VeleroRecords } from './VeleroRecords';
+import { seenSnapshot, VeleroSnapshots } from './VeleroSnapshots';
 import { whyUnreadable } from './whyUnreadable';
 
 const RECORDS = ['podvolumebackups', 'datauploads'] as const;
 const DETAILS = ['backups', 'backupstoragelocations', ...RECORDS] as const;
-
-/** A name as Velero writes it into a label. */
-function asLabel(name: string): string {
-  if (name.length <= 63) return name;
-  const hash = createHash('sha256').update(name).digest('hex');
-  return name.slice(0, 57) + hash.slice(0, 6);
-}
-
-const keysOf = ({ uid, namespace, name }: VeleroBackupFacts) => [
-  uid,
-  `${namespace}/${asLabel(name)}`,
-];
-
-/** The finished Backups by the keys that records use, and by Schedule, newest first. */
-interface Backups {
-  byKey: Map<string, VeleroBackupFacts>;
-  bySchedule: Map<string | undefined, VeleroBackupFacts[]>;
-}
 
 /** Watches Velero in one namespace. Without Velero, that is one list every ten minutes. */
 export class VeleroWatches {
@@ -42,14 +26,19 @@ export class VeleroWatches {
   readonly #records = {
     podvolumebackups: this.#createRecords('podvolumebackups'),
     datauploads: this.#createRecords('datauploads'),
+    // `observe` and `#loadSnapshots` reassess the apps themselves.
+    volumesnapshots: new VeleroRecords(() => {}),
   };
-  #backups?: Backups;
+  #cached?: VeleroBackups;
+  /** The Backups whose stored snapshots were requested. */
+  readonly #loaded = new Set<string>();
   /** The last result of `access`, so that only its changes reassess all apps. */
   #shown: ReturnType<VeleroWatches['access']>;
 
   constructor(
     private readonly namespace: string,
     private readonly options: ToolWatchOptions,
+    private readonly stored: Pick<VeleroSnapshots, 'save' | 'load'>,
   ) {
     this.#watches = new OptionalWatches({
       signal: options.signal,
@@ -98,18 +87,18 @@ export class VeleroWatches {
     const { unreadable } = access;
     if (unreadable) {
       const mayApply = runs.length > 0 || !this.#watches.isLive('schedules');
-      return { runs, records: [], unreadable, mayApply };
+      return { runs, records: [], counted: [], unreadable, mayApply };
     }
-    const { byKey } = this.#finished();
+    const backups = this.#backups();
     const records = claims.flatMap(name => {
       const { uid } =
         store.find('persistentvolumeclaims', name, namespace) ?? {};
-      const all = RECORDS.flatMap(it =>
-        this.#records[it].of(namespace, name, uid),
-      ).flatMap(({ claim, result }) => {
-        const backup = byKey.get(result.backupKey);
-        return backup ? { claim, result, backup } : [];
-      });
+      const all = Object.values(this.#records)
+        .flatMap(it => it.of(namespace, name, uid))
+        .flatMap(({ claim, result }) => {
+          const backup = backups.get(result.backupKey);
+          return backup?.outcome ? { claim, result, backup } : [];
+        });
       // Of a present PVC, only the Schedules' last Backups and the newest copy matter.
       const [newest] = all
         .filter(it => it.claim.uid === uid && it.result.outcome === 'copied')
@@ -122,7 +111,40 @@ export class VeleroWatches {
           runs.some(run => run.backup === it.backup),
       );
     });
-    return { runs, records };
+    const counted = backups
+      .withAllSnapshots(namespace)
+      .filter(it => this.#count('podvolumebackups', it) === 0)
+      .filter(it => !isSynced(it) || runs.some(run => run.backup === it));
+    return { runs, records, counted };
+  }
+
+  /** Records a ready VolumeSnapshot that one of this Velero's Backups took while it ran. */
+  observe(snapshot: VolumeSnapshotFacts): void {
+    const { namespace = '', claim: name = '', className } = snapshot;
+    const backup = this.#backups().get(
+      `${this.namespace}/${snapshot.veleroBackup}`,
+    );
+    const claim = this.options.store.find(
+      'persistentvolumeclaims',
+      name,
+      namespace,
+    );
+    if (!snapshot.isReady || !claim || !backup?.takesSnapshots) return;
+    const at = Date.parse(snapshot.creationTimestamp ?? '');
+    const isOfBackup =
+      includesNamespace(backup.scope, namespace) &&
+      at >= Date.parse(backup.startedAt) &&
+      !(at > Date.parse(backup.completedAt ?? '')) &&
+      !(at < Date.parse(claim.creationTimestamp ?? ''));
+    if (!isOfBackup) return;
+    const seen = seenSnapshot(
+      backup.uid,
+      { uid: claim.uid, namespace, name },
+      className,
+    );
+    this.#records.volumesnapshots.put(seen);
+    this.stored.save(seen, backup);
+    if (backup.outcome) this.options.touch();
   }
 
   /** Resolves once the watches have ended. */
@@ -131,7 +153,8 @@ export class VeleroWatches {
   }
 
   #runOf(schedule: VeleroScheduleFacts): VeleroRun {
-    const all = this.#finished().bySchedule.get(asLabel(schedule.name)) ?? [];
+    const all = this.#backups().of(schedule);
+    const last = all.find(it => it.outcome);
     const backup = all.find(it => it.outcome === 'completed');
     const location =
       backup &&
@@ -142,16 +165,11 @@ export class VeleroWatches {
       );
     return {
       schedule,
-      hasFailed: all[0]?.outcome === 'failed',
-      dueAt: dueAfter(
-        schedule.cron,
-        all[0]?.startedAt ?? schedule.creationTimestamp,
-      ),
+      failed: last?.outcome === 'failed' ? last : undefined,
+      timing: veleroTiming(schedule, all),
       backup,
-      uploads: (backup ? keysOf(backup) : []).reduce(
-        (sum, key) => sum + this.#records.datauploads.count(key),
-        0,
-      ),
+      uploads: this.#count('datauploads', backup),
+      snapshots: this.#count('volumesnapshots', backup),
       location,
       serviceNamespace: location && this.#serviceNamespaceOf(location),
     };
@@ -170,35 +188,60 @@ export class VeleroWatches {
     return isService ? namespace : undefined;
   }
 
-  #finished(): Backups {
-    if (this.#backups) return this.#backups;
-    const backups: Backups = { byKey: new Map(), bySchedule: new Map() };
-    const finished = [...this.options.store.all('backups')]
-      .filter(it => it.outcome && it.namespace === this.namespace)
-      .map(backup => ({ backup, at: Date.parse(backup.startedAt) }))
-      .sort((a, b) => b.at - a.at || (a.backup.name < b.backup.name ? 1 : -1));
-    for (const { backup } of finished) {
-      for (const key of keysOf(backup)) backups.byKey.set(key, backup);
-      const own = backups.bySchedule.get(backup.schedule);
-      if (own) own.push(backup);
-      else backups.bySchedule.set(backup.schedule, [backup]);
-    }
-    this.#backups = backups;
-    return backups;
+  #count(
+    resource: 'volumesnapshots' | (typeof RECORDS)[number],
+    backup: VeleroBackupFacts | undefined,
+  ): number {
+    return (backup ? keysOf(backup) : []).reduce(
+      (sum, key) => sum + this.#records[resource].count(key),
+      0,
+    );
+  }
+
+  #backups(): VeleroBackups {
+    if (this.#cached) return this.#cached;
+    const all = [...this.options.store.all('backups')];
+    this.#cached = new VeleroBackups(
+      all.filter(it => it.namespace === this.namespace),
+    );
+    this.#loadSnapshots(this.#cached.all);
+    return this.#cached;
+  }
+
+  /** An earlier start, or another backend replica, may have seen a finished Backup's snapshots. */
+  async #loadSnapshots(backups: VeleroBackupFacts[]): Promise<void> {
+    const uids = backups
+      .filter(it => it.outcome && it.csiSnapshots.attempted > 0)
+      .map(it => it.uid)
+      .filter(it => !this.#loaded.has(it));
+    if (uids.length === 0) return;
+    for (const uid of uids) this.#loaded.add(uid);
+    const found = await this.stored.load(uids);
+    if (!found) for (const uid of uids) this.#loaded.delete(uid);
+    for (const it of found ?? []) this.#records.volumesnapshots.put(it);
+    if (found?.length) this.options.touch();
+  }
+
+  #forgetSnapshots(): void {
+    const exists = (uid: string) => !!this.options.store.get('backups', uid);
+    for (const uid of this.#loaded) if (!exists(uid)) this.#loaded.delete(uid);
+    this.#records.volumesnapshots.retain({
+      has: key => exists(key.split(' ')[0]),
+    });
   }
 
   #createRecords(resource: (typeof RECORDS)[number]): VeleroRecords {
     return new VeleroRecords(record => {
       // The end of the first list, or of the record's Backup, reassesses its apps.
       if (!this.#watches.isLive(resource)) return;
-      const backup = this.#finished().byKey.get(record.result.backupKey);
-      if (!backup) return;
+      const backup = this.#backups().get(record.result.backupKey);
+      if (!backup?.outcome) return;
       const { store, touch } = this.options;
-      // The number of uploads decides whether the skips of other PVCs are proven.
+      // The number of records decides what is known of other PVCs.
       touch(
-        resource === 'datauploads'
-          ? affectedStatefulSets(store, 'backups', backup)
-          : affectedStatefulSets(store, resource, { ...backup, ...record }),
+        resource === 'podvolumebackups'
+          ? affectedStatefulSets(store, resource, { ...backup, ...record })
+          : affectedStatefulSets(store, 'backups', backup),
       );
     });
   }
@@ -215,7 +258,9 @@ export class VeleroWatches {
         ...options,
         apply: (event: StoreEvent) => {
           shared.apply(event);
-          if (resource === 'backups') this.#backups = undefined;
+          if (resource !== 'backups') return;
+          this.#cached = undefined;
+          if (event.type !== 'upsert') this.#forgetSnapshots();
         },
       };
     const records = this.#records[resource];

@@ -3,9 +3,9 @@ import { CLAIMS } from '../snapshots/__testUtils__/SimulatedApp';
 import recorded from './__fixtures__/velero-1.14.0.json';
 import { ToolRig } from './__testUtils__/ToolRig';
 
-/** Velero 1.14.0 completed one Backup of four apps. The pod of `stopped` was not running. */
+/** Velero 1.14.0 completed one Backup of four apps. The pod of `stopped` was not running, and the bucket was behind a Service. */
 it.each([
-  ['copied', 'protected', 'copied all PVCs to default. The copies are lost'],
+  ['copied', 'unknown', "which losses Velero's storage location default"],
   ['forgotten', 'unprotected', 'Add the annotation backup.velero.io/backup-'],
   ['stopped', 'failing', 'completed, but skipped www-web-0.'],
   ['empty', 'unknown', "Velero's copy of www-web-0 is empty."],

@@ -2052,6 +2052,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DeletedAppView"
+        lost:
+          description: For an entity, up to five apps that have a copy, and that `items`
+            lacks because their cluster is lost. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LostAppView"
       required:
         - items
         - total
@@ -2223,6 +2229,9 @@ components:
       properties:
         state:
           $ref: "#/components/schemas/ProtectionState"
+        code:
+          description: Absent if the app could not be assessed.
+          $ref: "#/components/schemas/ProtectionCode"
         reason:
           description: The evidence, or what is missing and its fix, in English sentences.
           type: string
@@ -2262,27 +2271,86 @@ components:
           items:
             $ref: "#/components/schemas/ProtectedVolume"
         tools:
-          description: Velero's Schedules and the CronJob that apply. Only in an app's view.
+          description: The other tools' schedules that apply. Only in an app's view.
           type: array
           items:
             $ref: "#/components/schemas/BackupToolStatus"
         restores:
-          description: The Velero Backups with the data of an open loss. Only in an app's
-            view.
+          description: Other tools' backups with the data of an open loss. Only in an
+            app's view.
           type: array
           items:
             $ref: "#/components/schemas/ToolRestore"
+        isStated:
+          description: Set if the state is `protected` only by a CronJob's exit code and
+            its owner's statement.
+          type: boolean
         isPending:
           description: Set if the state is `unknown` until a scheduled run has finished.
           type: boolean
         isSchedulable:
-          description: Set without `schedule`, if a schedule would protect the app or can
-            be changed.
+          description: Set without a `schedule` of this plugin, if one would protect the
+            app or can be changed.
           type: boolean
       required:
         - state
         - reason
       additionalProperties: false
+    ProtectionCode:
+      description: >-
+        The rule that gave a protection its state. The first that applies wins.
+
+
+        - `DataLost`: a loss is open.
+
+        - `NoData`: no volume holds data.
+
+        - `Covered`: current copies cover all data, and survive every loss that
+        they must.
+
+        - `ScheduleFailing`, `ToolFailing`: this plugin's schedule, or another
+        tool's, fails.
+
+        - `CopyInDoubt`: a copy may not restore, or may lack data.
+
+        - `LocationUnknown`: it is unknown which losses a copy survives.
+
+        - `ToolUnknown`: another tool may have a copy.
+
+        - `CopyUnusable`: the storage cannot restore its snapshots.
+
+        - `LocalOnly`: the copies do not survive a loss that they must.
+
+        - `Unreadable`: the PVCs or their snapshots cannot be read.
+
+        - `RunPending`: the next scheduled run decides.
+
+        - `ToolDeclared`: an annotation names a tool that this plugin cannot
+        read.
+
+        - `ToolIdle`: another tool is paused, or omits the data.
+
+        - `NotSchedulable`: no schedule of this plugin can protect the app.
+
+        - `NotScheduled`: a schedule would protect it.
+      type: string
+      enum:
+        - DataLost
+        - NoData
+        - Covered
+        - ScheduleFailing
+        - ToolFailing
+        - CopyInDoubt
+        - LocationUnknown
+        - ToolUnknown
+        - CopyUnusable
+        - LocalOnly
+        - Unreadable
+        - RunPending
+        - ToolDeclared
+        - ToolIdle
+        - NotSchedulable
+        - NotScheduled
     ProtectionSchedule:
       description: When an app's backups or scheduled snapshots are taken.
       type: object
@@ -2300,8 +2368,11 @@ components:
             past. Absent with `isRunning`, and while no run can start.
           $ref: "#/components/schemas/Instant"
         isRunning:
-          description: Set while a set of snapshots is being taken.
+          description: Set while a set of snapshots is being taken, or another tool runs.
           type: boolean
+        tool:
+          description: Set if the schedule is another tool's, such as `CronJob dump`.
+          type: string
       required:
         - text
         - intervalSeconds
@@ -2372,6 +2443,10 @@ components:
           enum:
             - stated
             - assumed
+        statedBy:
+          description: "With `stated`: the object or the setting that states it, such as
+            `CronJob dump`."
+          type: string
         source:
           description: "For `yes`: what took the newest copy that survives, such as
             `Scheduled snapshots`."
@@ -2405,10 +2480,13 @@ components:
         - state
       additionalProperties: false
     ToolRestore:
-      description: A Velero Backup with a proven copy of lost PVCs, and how to restore
+      description: Another tool's backup with a copy of lost PVCs, and how to restore
         it. This plugin never runs the steps.
       type: object
       properties:
+        source:
+          description: The backup with its tool, such as `Velero backup nightly-0300`.
+          type: string
         backup:
           type: string
         takenAt:
@@ -2434,6 +2512,7 @@ components:
               - command
             additionalProperties: false
       required:
+        - source
         - backup
         - takenAt
         - claims
@@ -2610,6 +2689,12 @@ components:
           type: array
           items:
             type: string
+        remoteSnapshots:
+          description: The newest 100 `remote` snapshots that the backend recorded, and
+            whose objects are all gone. Omitted if empty.
+          type: array
+          items:
+            type: string
         backups:
           description: The backups of every app of its name, newest first.
           type: array
@@ -2642,6 +2727,7 @@ components:
               - pods
               - snapshots
               - snapshotContents
+              - remoteSnapshots
               - backups
         ref:
           $ref: "#/components/schemas/AppRef"
@@ -2673,6 +2759,104 @@ components:
         - cluster
         - namespace
         - name
+      additionalProperties: false
+    LostAppView:
+      description: An app whose cluster may be lost, with its copies outside that
+        cluster. The app may still run.
+      type: object
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        reason:
+          description: Whether Backstage no longer lists the cluster, or cannot reach it.
+          type: string
+          enum:
+            - unlisted
+            - unreachable
+        retained:
+          description: Its `remote` snapshots. Run their imports on the cluster that
+            replaces `ref.cluster`.
+          $ref: "#/components/schemas/RetainedSetsView"
+        backups:
+          description: The backups of every app of its name, newest first.
+          type: array
+          items:
+            type: object
+            properties:
+              id:
+                type: string
+              createdAt:
+                $ref: "#/components/schemas/Instant"
+            required:
+              - id
+              - createdAt
+            additionalProperties: false
+        unknown:
+          description: The lists that may be incomplete, because their source could not be
+            read.
+          type: array
+          items:
+            type: string
+            enum:
+              - remoteSnapshots
+              - backups
+      required:
+        - ref
+        - reason
+        - backups
+        - unknown
+      additionalProperties: false
+    RetainedSetsView:
+      type: object
+      properties:
+        items:
+          description: Newest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RetainedSetView"
+        omitted:
+          description: How many older sets are not listed.
+          $ref: "#/components/schemas/Count"
+      required:
+        - items
+      additionalProperties: false
+    RetainedSetView:
+      description: A set whose VolumeSnapshots are gone, and whose
+        VolumeSnapshotContents were retained.
+      type: object
+      properties:
+        name:
+          description: The name of the set after its import. It is numbered if the
+            original name is taken.
+          type: string
+        takenAt:
+          type: string
+        contents:
+          description: Each VolumeSnapshotContent, with the PVC that it was taken from.
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              claim:
+                type: string
+            required:
+              - name
+              - claim
+            additionalProperties: false
+        isRecorded:
+          description: Set if the contents are gone too, and only the backend's record has
+            the set. The storage was not checked.
+          type: boolean
+        command:
+          description: Imports the set. It requires permission to create
+            VolumeSnapshotContents, and is safe to repeat.
+          type: string
+      required:
+        - name
+        - contents
+        - command
       additionalProperties: false
     DescribedEntitiesView:
       description: Response of `GET /entities`.
@@ -4552,54 +4736,6 @@ components:
         - ordinal
         - state
         - expiresAt
-        - command
-      additionalProperties: false
-    RetainedSetsView:
-      type: object
-      properties:
-        items:
-          description: Newest first.
-          type: array
-          items:
-            $ref: "#/components/schemas/RetainedSetView"
-        omitted:
-          description: How many older sets are not listed.
-          $ref: "#/components/schemas/Count"
-      required:
-        - items
-      additionalProperties: false
-    RetainedSetView:
-      description: A set whose VolumeSnapshots are gone, and whose
-        VolumeSnapshotContents were retained.
-      type: object
-      properties:
-        name:
-          description: The name of the set after its import. It is numbered if the
-            original name is taken.
-          type: string
-        takenAt:
-          type: string
-        contents:
-          description: Each VolumeSnapshotContent, with the PVC that it was taken from.
-          type: array
-          items:
-            type: object
-            properties:
-              name:
-                type: string
-              claim:
-                type: string
-            required:
-              - name
-              - claim
-            additionalProperties: false
-        command:
-          description: Imports the set. It requires permission to create
-            VolumeSnapshotContents, and is safe to repeat.
-          type: string
-      required:
-        - name
-        - contents
         - command
       additionalProperties: false
     AppStreamMessage:
@@ -8031,6 +8167,12 @@ components:
           type: array
           items:
             type: string
+        remoteSnapshots:
+          description: The newest 100 `remote` snapshots that the backend recorded, and
+            whose objects are all gone. Omitted if empty.
+          type: array
+          items:
+            type: string
         backups:
           description: The backups of every app of its name, newest first.
           type: array
@@ -8063,6 +8205,7 @@ components:
               - pods
               - snapshots
               - snapshotContents
+              - remoteSnapshots
               - backups
       required:
         - claims
@@ -8138,7 +8281,7 @@ components:
                 type: string
               command:
                 description: Deletes the PVCs or, if there are none, the listed snapshots or
-                  else the listed contents.
+                  else the listed contents. Empty if none of them exists.
                 type: string
             required:
               - ref
@@ -8155,6 +8298,12 @@ components:
           description: Set if the request names the cluster, namespace and name of an app
             whose deletion the backend has seen.
           $ref: "#/components/schemas/DeletedAppView"
+        lost:
+          description: Up to 50 apps of lost clusters. Unless the request names one app,
+            only those with a copy. Omitted if empty.
+          type: array
+          items:
+            $ref: "#/components/schemas/LostAppView"
       required:
         - items
         - problems

@@ -10,6 +10,7 @@ import {
   originOfClaim,
   parseAsideClaim,
   PodFacts,
+  statedName,
   StatefulSetFacts,
   VeleroRecordFacts,
   VeleroScope,
@@ -47,11 +48,19 @@ const FINDERS: Finders = {
         copiedAppOf(claim) ?? setNameOfClaim(claim) ?? '',
         claim.namespace,
       );
-    return namesake ? [namesake.uid] : users;
+    return [
+      ...(namesake ? [namesake.uid] : users),
+      ...byDumpClaim(store, claim),
+    ];
   },
 
   persistentvolumes: (store, { claim }) =>
-    claim ? byClaim(store, claim.namespace, claim.name) : [],
+    claim
+      ? [
+          ...byClaim(store, claim.namespace, claim.name),
+          ...byDumpClaim(store, claim),
+        ]
+      : [],
 
   volumesnapshots: (store, { namespace, claim }) =>
     claim ? byClaim(store, namespace, claim) : [],
@@ -63,7 +72,7 @@ const FINDERS: Finders = {
       : uidsOf(store.indexes.setsByNamespace.get(namespace));
   },
   schedules: byScope,
-  backups: (store, backup) => (backup.outcome ? byScope(store, backup) : []),
+  backups: byScope,
   backupstoragelocations: store => uidsOf([...store.all('statefulsets')]),
   podvolumebackups: byRecord,
   datauploads: byRecord,
@@ -71,7 +80,7 @@ const FINDERS: Finders = {
     uidsOf(
       store.indexes.setsByNamespace
         .get(namespace)
-        .filter(it => it.annotations[ANNOTATION_BACKUP_CRONJOB] === name),
+        .filter(it => backupCronJobOf(it) === name),
     ),
   nodes: byNode,
 
@@ -134,6 +143,28 @@ export function affectedStatefulSets<R extends ResourceName>(
   facts: FactsByResource[R],
 ): string[] {
   return FINDERS[resource](store, facts);
+}
+
+/** The name of the CronJob that an app's annotation names. */
+export function backupCronJobOf(set: StatefulSetFacts): string | undefined {
+  return statedName(set.annotations[ANNOTATION_BACKUP_CRONJOB])?.toLowerCase();
+}
+
+/** The apps whose CronJob writes to a PVC. */
+function byDumpClaim(
+  store: DefaultClusterStore,
+  { namespace = '', name }: { namespace?: string; name: string },
+): string[] {
+  if (store.count('cronjobs') === 0) return [];
+  return uidsOf(
+    store.indexes.setsByNamespace
+      .get(namespace)
+      .filter(set =>
+        store
+          .find('cronjobs', backupCronJobOf(set) ?? '', namespace)
+          ?.volumes.some(it => it.claimName === name),
+      ),
+  );
 }
 
 function uidsOf(sets: StatefulSetFacts[]): string[] {

@@ -33,7 +33,8 @@ function isRelevant<R extends ResourceName>(
   if (resource === 'events') {
     return KINDS_WITH_EVENTS.has((facts as EventFacts).involved.kind);
   }
-  return true;
+  // Velero deletes its own snapshots when the Backup ends. They count only through it.
+  return !('veleroBackup' in facts);
 }
 
 /**

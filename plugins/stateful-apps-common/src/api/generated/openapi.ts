@@ -418,6 +418,7 @@ export interface components {
             loading?: boolean;
             problems?: string[];
             deleted?: components["schemas"]["DeletedAppView"][];
+            lost?: components["schemas"]["LostAppView"][];
         };
         AppSummary: {
             id: string;
@@ -456,6 +457,7 @@ export interface components {
         Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
         Protection: {
             state: components["schemas"]["ProtectionState"];
+            code?: components["schemas"]["ProtectionCode"];
             reason: string;
             newestAt?: components["schemas"]["Instant"];
             schedule?: components["schemas"]["ProtectionSchedule"];
@@ -469,14 +471,17 @@ export interface components {
             volumes?: components["schemas"]["ProtectedVolume"][];
             tools?: components["schemas"]["BackupToolStatus"][];
             restores?: components["schemas"]["ToolRestore"][];
+            isStated?: boolean;
             isPending?: boolean;
             isSchedulable?: boolean;
         };
+        ProtectionCode: "DataLost" | "NoData" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
         ProtectionSchedule: {
             text: string;
             intervalSeconds: components["schemas"]["Count"];
             nextAt?: components["schemas"]["Instant"];
             isRunning?: boolean;
+            tool?: string;
         };
         RestoreTrial: {
             kind: "restore" | "rehearsal" | "copy";
@@ -493,6 +498,7 @@ export interface components {
         SurvivingCopy: {
             answer: components["schemas"]["SurvivalAnswer"];
             basis?: "stated" | "assumed";
+            statedBy?: string;
             source?: string;
             takenAt?: components["schemas"]["Instant"];
         };
@@ -502,6 +508,7 @@ export interface components {
             reason?: string;
         };
         ToolRestore: {
+            source: string;
             backup: string;
             takenAt: components["schemas"]["Instant"];
             claims: string[];
@@ -547,12 +554,13 @@ export interface components {
             pods: string[];
             snapshots: string[];
             snapshotContents?: string[];
+            remoteSnapshots?: string[];
             backups: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
             }[];
             restores?: components["schemas"]["ToolRestore"][];
-            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "backups")[];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "remoteSnapshots" | "backups")[];
             ref: components["schemas"]["AppRef"];
             deletedAt: components["schemas"]["Instant"];
         };
@@ -560,6 +568,30 @@ export interface components {
             cluster: string;
             namespace: string;
             name: string;
+        };
+        LostAppView: {
+            ref: components["schemas"]["AppRef"];
+            reason: "unlisted" | "unreachable";
+            retained?: components["schemas"]["RetainedSetsView"];
+            backups: {
+                id: string;
+                createdAt: components["schemas"]["Instant"];
+            }[];
+            unknown: ("remoteSnapshots" | "backups")[];
+        };
+        RetainedSetsView: {
+            items: components["schemas"]["RetainedSetView"][];
+            omitted?: components["schemas"]["Count"];
+        };
+        RetainedSetView: {
+            name: string;
+            takenAt?: string;
+            contents: {
+                name: string;
+                claim: string;
+            }[];
+            isRecorded?: boolean;
+            command: string;
         };
         DescribedEntitiesView: {
             items: components["schemas"]["DescribedEntity"][];
@@ -1041,19 +1073,6 @@ export interface components {
             state: "provisioning" | "provisioned" | "deleting";
             problem?: string;
             expiresAt: components["schemas"]["Instant"];
-            command: string;
-        };
-        RetainedSetsView: {
-            items: components["schemas"]["RetainedSetView"][];
-            omitted?: components["schemas"]["Count"];
-        };
-        RetainedSetView: {
-            name: string;
-            takenAt?: string;
-            contents: {
-                name: string;
-                claim: string;
-            }[];
             command: string;
         };
         AppStreamMessage: {
@@ -1853,12 +1872,13 @@ export interface components {
             pods: string[];
             snapshots: string[];
             snapshotContents?: string[];
+            remoteSnapshots?: string[];
             backups: {
                 id: string;
                 createdAt: components["schemas"]["Instant"];
             }[];
             restores?: components["schemas"]["ToolRestore"][];
-            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "backups")[];
+            unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "remoteSnapshots" | "backups")[];
         };
         WriteFailure: {
             object: components["schemas"]["ObjectRef"];
@@ -1883,6 +1903,7 @@ export interface components {
             }[];
             problems: string[];
             deleted?: components["schemas"]["DeletedAppView"];
+            lost?: components["schemas"]["LostAppView"][];
         };
         ActivityView: {
             items: {

@@ -1,4 +1,7 @@
-import { ANNOTATION_COPY_LOCATION } from '../../annotations';
+import {
+  ANNOTATION_CACHE_VOLUMES,
+  ANNOTATION_COPY_LOCATION,
+} from '../../annotations';
 import {
   asCount,
   asList,
@@ -7,6 +10,7 @@ import {
   asText,
   asTimestamp,
 } from '../../lib/json';
+import { splitNames } from '../../lib/text';
 import {
   CronJobFacts,
   ObjectFacts,
@@ -18,17 +22,24 @@ import {
   VeleroScheduleFacts,
   VeleroScope,
 } from '../../model';
+import { hostOfEndpoint, isOutsideCluster } from '../bucketLocation';
+import { VELERO_CLASS } from '../veleroScope';
 import { projectMeta, projectNames, projectSelector } from './metadata';
+import { projectMounts, projectVolumes } from './podVolumes';
 import { projectLocation } from './snapshots';
 
 type Fields = Record<string, unknown>;
-type Parts = Record<'spec' | 'status' | 'labels' | 'annotations', Fields>;
+type Parts = Record<
+  'spec' | 'status' | 'labels' | 'annotations' | 'metadata',
+  Fields
+>;
 
 function projector<T>(project: (parts: Parts, facts: ObjectFacts) => T) {
   return (raw: unknown): (ObjectFacts & T) | undefined => {
     const meta = projectMeta(raw, true);
     if (!meta) return undefined;
     const parts = {
+      metadata: meta.metadata,
       spec: asRecord(meta.object.spec) ?? {},
       status: asRecord(meta.object.status) ?? {},
       labels: asRecord(meta.metadata.labels) ?? {},
@@ -36,6 +47,16 @@ function projector<T>(project: (parts: Parts, facts: ObjectFacts) => T) {
     };
     return { ...meta.facts, ...project(parts, meta.facts) };
   };
+}
+
+/** When the last manager of a field of `spec` wrote the object. */
+function writtenAt(metadata: Fields, field: string): string | undefined {
+  return asList(metadata.managedFields, 64)
+    .map(it => asRecord(it) ?? {})
+    .filter(it => asRecord(asRecord(it.fieldsV1)?.['f:spec'])?.[`f:${field}`])
+    .flatMap(it => asTimestamp(it.time) ?? [])
+    .sort()
+    .at(-1);
 }
 
 const namesIn = (...lists: unknown[]) =>
@@ -62,11 +83,18 @@ function projectScope(spec: Fields): VeleroScope {
 
 /** Projects a Schedule of Velero. */
 export const projectVeleroSchedule = projector(
-  ({ spec, status }): Omit<VeleroScheduleFacts, keyof ObjectFacts> => ({
+  ({
+    spec,
+    status,
+    metadata,
+  }): Omit<VeleroScheduleFacts, keyof ObjectFacts> => ({
     scope: projectScope(asRecord(spec.template) ?? {}),
     cron: asText(spec.schedule, 200) ?? '',
     isPaused: spec.paused === true,
     isInvalid: status.phase === 'FailedValidation',
+    lastRunAt: asTimestamp(status.lastBackup),
+    skippedAt: asTimestamp(status.lastSkipped),
+    changedAt: writtenAt(metadata, 'template'),
   }),
 );
 
@@ -77,10 +105,17 @@ const BACKUP_OUTCOMES = new Map<unknown, VeleroBackupFacts['outcome']>([
   ['FailedValidation', 'failed'],
 ]);
 
+function projectClasses(annotations: Fields): { classes?: string[] } {
+  const classes = Object.keys(annotations)
+    .filter(key => key.startsWith(VELERO_CLASS))
+    .flatMap(key => asName(annotations[key], 253) ?? []);
+  return classes.length > 0 ? { classes } : {};
+}
+
 /** Projects a Backup of Velero. Its errors can name other namespaces, so they are not kept. */
 export const projectVeleroBackup = projector(
   (
-    { spec, status, labels },
+    { spec, status, labels, annotations },
     { creationTimestamp = '', deletionTimestamp },
   ): Omit<VeleroBackupFacts, keyof ObjectFacts> => ({
     scope: projectScope(spec),
@@ -91,18 +126,33 @@ export const projectVeleroBackup = projector(
         253,
       ) ?? 'default',
     outcome: deletionTimestamp ? undefined : BACKUP_OUTCOMES.get(status.phase),
+    hasErrors: status.phase === 'PartiallyFailed',
+    isRunning:
+      !deletionTimestamp &&
+      status.phase !== 'Deleting' &&
+      !BACKUP_OUTCOMES.has(status.phase),
     startedAt: asTimestamp(status.startTimestamp) ?? creationTimestamp,
+    completedAt: asTimestamp(status.completionTimestamp),
     expiresAt: asTimestamp(status.expiration),
     copiesFiles: spec.defaultVolumesToFsBackup === true,
     movesData: spec.snapshotMoveData === true && spec.snapshotVolumes !== false,
-    hasResourcePolicy: Boolean(spec.resourcePolicy),
-    hasSnapshots:
-      asCount(status.volumeSnapshotsAttempted) +
-        asCount(status.csiVolumeSnapshotsAttempted) >
-      0,
+    hasResourcePolicy:
+      Boolean(spec.resourcePolicy) ||
+      'velero.io/global-backup-volume-policy-configmap' in annotations,
+    takesSnapshots:
+      spec.snapshotMoveData !== true && spec.snapshotVolumes !== false,
+    hasNativeSnapshots: asCount(status.volumeSnapshotsAttempted) > 0,
+    csiSnapshots: {
+      attempted: asCount(status.csiVolumeSnapshotsAttempted),
+      completed: asCount(status.csiVolumeSnapshotsCompleted),
+    },
+    ...projectClasses(annotations),
     operations: asCount(status.backupItemOperationsAttempted),
   }),
 );
+
+/** Other providers, such as one for host paths, can store anywhere. */
+const CLOUD_PROVIDER = /^(velero\.io\/)?(aws|gcp|azure|alibabacloud)$/;
 
 /** Projects a BackupStorageLocation. */
 export const projectVeleroLocation = projector(
@@ -110,13 +160,17 @@ export const projectVeleroLocation = projector(
     spec,
     status,
     annotations,
-  }): Omit<VeleroLocationFacts, keyof ObjectFacts> => ({
-    isUnavailable: status.phase === 'Unavailable',
-    host: /^(?:\w+:\/\/)?(?:[^/]*@)?(\[.*\]|[^/:]+)/
-      .exec(asText(asRecord(spec.config)?.s3Url, 512) ?? '')?.[1]
-      .toLowerCase(),
-    ...projectLocation(annotations[ANNOTATION_COPY_LOCATION]),
-  }),
+  }): Omit<VeleroLocationFacts, keyof ObjectFacts> => {
+    const url = asText(asRecord(spec.config)?.s3Url, 512);
+    return {
+      isUnavailable: status.phase === 'Unavailable',
+      isOutside:
+        CLOUD_PROVIDER.test(asText(spec.provider, 253) ?? '') &&
+        isOutsideCluster(url),
+      host: hostOfEndpoint(url),
+      ...projectLocation(annotations[ANNOTATION_COPY_LOCATION]),
+    };
+  },
 );
 
 function projectOutcome(
@@ -171,15 +225,44 @@ export function projectVeleroOptIn(annotations: unknown): {
     : {};
 }
 
-/** Projects a CronJob, without its Job template. */
+/** The lasting volumes that a Job's containers can write to. */
+function projectWritable({
+  spec,
+  annotations,
+}: Parts): CronJobFacts['volumes'] {
+  const job = asRecord(asRecord(spec.jobTemplate)?.spec);
+  const pod = asRecord(asRecord(job?.template)?.spec) ?? {};
+  const mounts = [pod.containers, pod.initContainers].flatMap(containers =>
+    projectMounts({ containers }),
+  );
+  const caches = splitNames(
+    asText(annotations[ANNOTATION_CACHE_VOLUMES], 2048)?.toLowerCase() ?? '',
+  );
+  const writable = asList(pod.volumes, 128).filter(
+    it => asRecord(asRecord(it)?.persistentVolumeClaim)?.readOnly !== true,
+  );
+  return projectVolumes(writable).filter(
+    ({ name, claimName, source }) =>
+      (claimName ?? source === 'hostPath') &&
+      mounts.some(it => it.volume === name && !it.readOnly) &&
+      !caches.some(it => it === name || it === claimName),
+  );
+}
+
+/** Projects a CronJob. Of its Job template, only the volumes are kept. */
 export const projectCronJob = projector(
-  ({ spec, status, annotations }): Omit<CronJobFacts, keyof ObjectFacts> => ({
-    cron: asText(spec.schedule, 200) ?? '',
-    timeZone: asName(spec.timeZone, 63),
-    isSuspended: spec.suspend === true,
-    isActive: asList(status.active, 1).length > 0,
-    scheduledAt: asTimestamp(status.lastScheduleTime),
-    succeededAt: asTimestamp(status.lastSuccessfulTime),
-    ...projectLocation(annotations[ANNOTATION_COPY_LOCATION]),
-  }),
+  (parts): Omit<CronJobFacts, keyof ObjectFacts> => {
+    const { spec, status, annotations, metadata } = parts;
+    return {
+      cron: asText(spec.schedule, 200) ?? '',
+      timeZone: asName(spec.timeZone, 63),
+      isSuspended: spec.suspend === true,
+      activeJobs: asList(status.active, 2).length,
+      changedAt: writtenAt(metadata, 'suspend'),
+      volumes: projectWritable(parts),
+      scheduledAt: asTimestamp(status.lastScheduleTime),
+      succeededAt: asTimestamp(status.lastSuccessfulTime),
+      ...projectLocation(annotations[ANNOTATION_COPY_LOCATION]),
+    };
+  },
 );

@@ -9,6 +9,7 @@ import {
   VolumeSnapshotFacts,
 } from '../../model';
 import { projectDriverParameters } from '../snapshotDrivers';
+import { VELERO_CLASS } from '../veleroScope';
 import { projectMeta } from './metadata';
 import { projectBytes, projectClaim } from './storage';
 
@@ -59,7 +60,13 @@ function projectAuto(
  * which data it holds, but never that the app or its schedule took it.
  */
 function asImport(
-  { appUid: _uid, auto: _auto, ...facts }: VolumeSnapshotFacts,
+  {
+    appUid: _uid,
+    auto: _auto,
+    copyLocation: _at,
+    veleroBackup: _backup,
+    ...facts
+  }: VolumeSnapshotFacts,
   importedFrom: string,
   annotations: Record<string, unknown> = {},
 ): VolumeSnapshotFacts {
@@ -90,12 +97,12 @@ export function projectVolumeSnapshot(
   const spec = asRecord(meta.object.spec);
   const status = asRecord(meta.object.status);
   const annotations = asRecord(meta.metadata.annotations);
-  const [schedule, when] = ['schedule', 'when'].map(key =>
-    asName(
-      asRecord(meta.metadata.labels)?.[`snapscheduler.backube/${key}`],
-      63,
-    ),
-  );
+  const [schedule, when, veleroBackup] = [
+    'snapscheduler.backube/schedule',
+    'snapscheduler.backube/when',
+    'velero.io/backup-name',
+  ].map(key => asName(asRecord(meta.metadata.labels)?.[key], 63));
+  const contentName = asName(status?.boundVolumeSnapshotContentName, 253);
   const source = asRecord(spec?.source);
   const facts: VolumeSnapshotFacts = {
     ...meta.facts,
@@ -118,7 +125,11 @@ export function projectVolumeSnapshot(
     savedClaim: projectSavedClaim(annotations?.[SNAPSHOT_KEYS.claim]),
     ...projectAuto(annotations),
     ...(schedule && when && { scheduledSet: `${schedule}-${when}` }),
-    ...(Boolean(status?.boundVolumeSnapshotContentName) && { isBound: true }),
+    ...projectLocation(annotations?.[ANNOTATION_COPY_LOCATION]),
+    // A restored PVC has that label too, and a tool can copy it to a snapshot.
+    ...(veleroBackup &&
+      meta.facts.name.startsWith('velero-') && { veleroBackup }),
+    ...(contentName && { isBound: true, contentName }),
     ...(asTimestamp(status?.creationTime) && { isCut: true }),
   };
   const content = asName(source?.volumeSnapshotContentName, 253);
@@ -182,6 +193,9 @@ export function projectVolumeSnapshotClass(
     isDefault:
       annotations?.['snapshot.storage.kubernetes.io/is-default-class'] ===
       'true',
+    ...(VELERO_CLASS in (asRecord(meta.metadata.labels) ?? {}) && {
+      isVeleroDefault: true,
+    }),
     deletionPolicy: asName(meta.object.deletionPolicy, 63) ?? 'Delete',
   };
 }

@@ -13,6 +13,7 @@ import {
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from '../../model';
+import { VELERO_CLASS } from '../veleroScope';
 import { projectDriverParameters } from '../snapshotDrivers';
 import { parseQuantity } from '../parseQuantity';
 import {
@@ -103,7 +104,7 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   const annotations = asTextMap(meta.metadata.annotations, {
     entries: 8,
     valueLength: 400,
-    accept: key => key.startsWith('stateful-apps.io/'),
+    accept: key => key.startsWith('stateful-apps.io/') || key === VELERO_CLASS,
   });
   if (Object.keys(annotations).length > 0) facts.annotations = annotations;
   const ofOwner = asTextMap(meta.metadata.annotations, {

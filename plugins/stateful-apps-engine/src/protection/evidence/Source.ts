@@ -73,6 +73,8 @@ export interface Source {
 export const covers = (copy: Copy, name: string): boolean =>
   copy.isWhole ?? copy.of === name;
 
-/** Another tool's run is overdue four hours after its due time. */
-export const overdueAt = (dueAt = ''): number =>
-  Date.parse(dueAt) + 4 * 3_600_000;
+/** Clocks differ by less than this. A later time is no evidence. */
+const SKEW_MS = 15 * 60_000;
+
+export const isInFuture = (at: string | undefined, now: number): boolean =>
+  Date.parse(at ?? '') > now + SKEW_MS;

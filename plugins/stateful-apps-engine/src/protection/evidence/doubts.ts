@@ -1,6 +1,9 @@
-import { ANNOTATION_DATA_VOLUMES } from '../../common';
+import {
+  ANNOTATION_DATA_VOLUMES,
+  ANNOTATION_TOLERATES_FILE_COPY,
+} from '../../common';
 import { AssessContext } from '../../status/context';
-import { appearsToReplicate, dataVolumes } from '../../status/losses/copies';
+import { dataVolumes } from '../../status/losses/copies';
 import { assessMembers } from '../../status/members/assessMembers';
 import { dataWithFewCopies, nameData } from '../../status/members/memberData';
 import {
@@ -58,14 +61,18 @@ export function whyMaybeNotOnClaims(
     : `No PVC is mounted ${directory ? `at ${directory} ` : ''}in the container ${image.container}, so the snapshots may lack the data of ${image.name}. If it is on a PVC, ${STATE_VOLUMES}`;
 }
 
-/** Whether files that were copied one after another may not fit together. */
-export function needsAtomicCopy(context: AssessContext): boolean {
-  const { replication = 'independent' } = context.set.workload?.image ?? {};
-  return replication !== 'independent' || appearsToReplicate(context);
+/** Why files that were copied one after another may not fit together, with the fix. */
+export function doubtAboutFiles(
+  { set }: AssessContext,
+  copier = 'The storage driver',
+): string | undefined {
+  const stated = set.annotations[ANNOTATION_TOLERATES_FILE_COPY] ?? '';
+  const { name: database } = set.workload?.image ?? {};
+  const isWebServer = set.app.kind === 'web' && !database;
+  if (isWebServer || /^(true|yes)$/i.test(stated.trim())) return undefined;
+  const app = database ?? 'the app';
+  return `${copier} copies ${app}'s files while it runs, so they may not restore. Use a dump, or storage with atomic snapshots. If the app tolerates such a copy, set the annotation ${ANNOTATION_TOLERATES_FILE_COPY}=true.`;
 }
-
-export const NOT_ATOMIC =
-  "The storage driver copies the files one after another while the app runs, so they may not restore. Use the app's own backup tool, or storage with atomic snapshots.";
 
 /** Why one source's copies of all PVCs may still not bring the data back. */
 export function doubtAbout(
@@ -74,8 +81,8 @@ export function doubtAbout(
 ): string | undefined {
   const { isSplit, offClaims } = appData(context);
   const live = copies.filter(it => !it.snapshot?.isOfStoppedApp);
-  if (live.some(it => it.isNotAtomic) && needsAtomicCopy(context))
-    return NOT_ATOMIC;
+  const ofFiles = live.some(it => it.isNotAtomic) && doubtAboutFiles(context);
+  if (ofFiles) return ofFiles;
   if (isSplit && live.length > 0)
     return `A replica's data is on several PVCs, which were saved at different moments. Use the app's own backup tool. If only one PVC has data, ${STATE_VOLUMES}`;
   return offClaims.length > 0

@@ -1,19 +1,25 @@
 import { AssessContext } from '../../status/context';
-import { survivesAt } from '../../status/volumes/snapshotStorage';
 import { Copy, Source } from '../evidence/Source';
+import { storeSurvives } from '../evidence/stores';
 import { reportOwnSchedule } from './ownSchedule';
 
+const LOCATION_KEY = 'statefulApps.backups.store.copyLocation';
 const NOT_ENABLED =
   'Backups are not enabled for this app. Ask an administrator to set up statefulApps.backups.';
 
 function copiesOf({ set, inputs }: AssessContext): Copy[] {
-  const { isScheduled, error, status, location } = inputs.backups ?? {};
+  const { isScheduled, error, status, location, isLocationStated } =
+    inputs.backups ?? {};
   if (!isScheduled || error || status?.state !== 'ok') return [];
-  const survives = survivesAt(location ?? 'storage', { namespace: 'yes' });
-  if (!location) survives.cluster.basis = 'assumed';
-  const source = 'Verified backups';
   return [
-    { of: set.name, isWhole: true, source, takenAt: status.lastAt, survives },
+    {
+      of: set.name,
+      isWhole: true,
+      source: 'Verified backups',
+      takenAt: status.lastAt,
+      survives: storeSurvives(location, isLocationStated && LOCATION_KEY),
+      whyUnknown: `It is unknown where the backups are stored, so they may be lost with Consul's node. Ask an administrator to set ${LOCATION_KEY} to node, storage or remote.`,
+    },
   ];
 }
 

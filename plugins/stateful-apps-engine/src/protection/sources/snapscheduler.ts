@@ -1,4 +1,8 @@
-import { ANNOTATION_SNAPSHOTS, RECENT_BACKUP_MS } from '../../common';
+import {
+  ANNOTATION_SNAPSHOTS,
+  RECENT_BACKUP_MS,
+  statedName,
+} from '../../common';
 import { AssessContext } from '../../status/context';
 import { usableSnapshots } from '../../status/volumes/snapshots';
 import { appData } from '../evidence/appData';
@@ -8,10 +12,7 @@ import { Gap, Source } from '../evidence/Source';
 
 /** The backup tool that the app's annotation names. */
 export function declaredTool({ set }: AssessContext): string | undefined {
-  const tool = set.annotations[ANNOTATION_SNAPSHOTS]?.trim().slice(0, 63) ?? '';
-  return /^(none|off|false|no|disabled|never|0)?$/i.test(tool)
-    ? undefined
-    : tool;
+  return statedName(set.annotations[ANNOTATION_SNAPSHOTS]);
 }
 
 const countsUntil = ({ takenAt = '' }: { takenAt?: string }) =>

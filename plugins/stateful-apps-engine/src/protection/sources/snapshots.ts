@@ -15,6 +15,9 @@ import { reportOwnSchedule } from './ownSchedule';
 /** Unlike other causes of unreadable snapshots, this one shows that there are none. @internal */
 export const NO_SNAPSHOT_CRDS = 'The cluster has no VolumeSnapshot CRDs.';
 
+export const WITHOUT_SNAPSHOTS =
+  'Ask a cluster administrator for storage with snapshots, or follow dist-packages/docs/without-snapshots.md.';
+
 /** Why a schedule would not protect the app, with the fix. */
 function whyNotSchedulable(context: AssessContext): string | undefined {
   const { snapshots, snapshotSchedule } = context.inputs;
@@ -31,9 +34,7 @@ function whyNotSchedulable(context: AssessContext): string | undefined {
     claims
       .map(claim => snapshotStorage(context, { claim }).whyUnusable)
       .find(Boolean) ??
-    (missing
-      ? `${missing} Ask a cluster administrator for storage with snapshots, or use the app's own backup tool.`
-      : snapshotSchedule?.disabled)
+    (missing ? `${missing} ${WITHOUT_SNAPSHOTS}` : snapshotSchedule?.disabled)
   );
 }
 

@@ -139,7 +139,7 @@ export function describeLosses(
         `VolumeSnapshot ${snapshot.name} has the data from ${snapshot.takenAt}.`,
       ...toolCopiesOfLosses(context, losses).map(
         found =>
-          `${found[0].copy.source} has the data of ${listFirst(found.map(it => it.claim.name))} from ${found[0].copy.takenAt}.`,
+          `${found[0].copy.source} ${found.every(it => it.copy.claim) ? 'has' : 'probably has'} the data of ${listFirst(found.map(it => it.claim.name))} from ${found[0].copy.takenAt}.`,
       ),
     ]
       .filter(Boolean)

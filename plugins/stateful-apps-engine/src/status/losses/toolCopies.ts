@@ -8,6 +8,8 @@ export interface LostClaim {
   uids: readonly string[];
   since?: string;
   until: string;
+  /** Unset if its storage is known to have no CSI driver. */
+  mayBeCsi: boolean;
   /** Its replica's pod. Absent if the pod template names the PVC. */
   pod?: string;
   /** Set if a PVC has this name now: its UID, and the pods that mount it. */
@@ -32,12 +34,15 @@ export function findToolCopies(
     .sort((a, b) => timeOf(b) - timeOf(a));
   const found = lost.flatMap(claim => {
     const { name, uids, since = '', until, present } = claim;
+    const isOfItsTime = (it: ToolCopy) => timeOf(it) >= Date.parse(since);
+    const hasData = (it: ToolCopy) =>
+      it.claim
+        ? it.claim.name === name &&
+          (uids.includes(it.claim.uid) ||
+            (it.claim.uid !== present?.uid && isOfItsTime(it)))
+        : claim.mayBeCsi && isOfItsTime(it);
     const copy = kept.find(
-      it =>
-        it.claim.name === name &&
-        it.claim.uid !== present?.uid &&
-        timeOf(it) <= Date.parse(until) &&
-        (uids.includes(it.claim.uid) || timeOf(it) >= Date.parse(since)),
+      it => timeOf(it) <= Date.parse(until) && hasData(it),
     );
     return copy ? { claim, copy } : [];
   });
@@ -53,6 +58,7 @@ export function toolCopiesOfLosses(
   if (!inputs.toolCopies || losses.length === 0) return [];
   const lost = losses.map(({ name, ordinal, at, claim }): LostClaim => {
     const former = inputs.replacedClaims?.find(it => it.uid === claim?.uid);
+    const volume = context.persistentVolumes.get(claim?.volumeName ?? '');
     const pods = inputs.pods.filter(pod =>
       pod.volumes.some(it => it.claimName === name),
     );
@@ -64,6 +70,7 @@ export function toolCopiesOfLosses(
           Object.values(it.from.claimUids),
         ),
       ],
+      mayBeCsi: !volume || Boolean(volume.driver),
       since: former?.formerCreatedAt ?? set.creationTimestamp,
       until: claim ? at : inputs.now,
       ...(!namedClaims(set).includes(name) && {

@@ -5,6 +5,8 @@ import {
   SNAPSHOT_DRIVERS,
   SurvivalAnswer,
   SurvivingCopy,
+  StorageClassFacts,
+  VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
 } from '../../common';
 import { AssessContext } from '../context';
@@ -15,6 +17,8 @@ export type Survives = Record<LossKind, SurvivingCopy>;
 /** What the storage of a PVC does with its snapshots. */
 export interface SnapshotStorage {
   survives: Survives;
+  /** Absent if unknown. */
+  location?: CopyLocation;
   /** The node that has the volume, if only one has. */
   node?: string;
   isNotAtomic?: boolean;
@@ -31,9 +35,9 @@ export interface SnapshotStorage {
  */
 export function survivesAt(
   location: CopyLocation | undefined,
-  facts: { isPinned?: boolean; isStated?: boolean; namespace: SurvivalAnswer },
+  facts: { isPinned?: boolean; statedBy?: string; namespace: SurvivalAnswer },
 ): Survives {
-  const { isPinned, isStated, namespace } = facts;
+  const { isPinned, statedBy, namespace } = facts;
   const withVolume = isPinned ? 'no' : 'unknown';
   const [pvc, node, inNamespace, cluster] = (
     {
@@ -52,7 +56,7 @@ export function survivesAt(
   )[location ?? 'unknown'];
   const cell = (answer: SurvivalAnswer): SurvivingCopy => ({
     answer,
-    ...(isStated && { basis: 'stated' }),
+    ...(statedBy && { basis: 'stated', statedBy }),
     ...(!location && answer === 'no' && { basis: 'assumed' }),
   });
   return {
@@ -72,47 +76,91 @@ export const SURVIVES_NOTHING: Survives = {
   cluster: NO,
 };
 
-/** The one answer to which losses a snapshot survives. Protection, statuses and plans all read it. */
+/** From the least to the most that a copy survives. */
+const LOCATIONS = ['volume', 'node', 'storage', 'remote'] as const;
+
+/** The location that promises least, of those that are known. */
+export function leastOf(
+  ...locations: Array<CopyLocation | 'invalid' | undefined>
+): CopyLocation | undefined {
+  return LOCATIONS.find(it => locations.includes(it));
+}
+
+/** Where a class stores snapshots. A parameter is observed, so no statement promises more than it shows. */
+function locate(
+  known: (typeof SNAPSHOT_DRIVERS)[number] | undefined,
+  classes: {
+    snapshotClass?: VolumeSnapshotClassFacts;
+    storageClass?: StorageClassFacts;
+  },
+): CopyLocation | undefined {
+  const { unless = [], requires, location } = known ?? {};
+  const stated = classes.snapshotClass?.copyLocation;
+  const match = unless.find(it => !classes[it.of] || has(classes[it.of], it));
+  const isUnread =
+    (match && !classes[match.of]) || (requires && !classes.storageClass);
+  if (stated === 'invalid' || isUnread) return leastOf(stated);
+  return match ? leastOf(match.location, stated) : (stated ?? location);
+}
+
+const has = (
+  from: { parameters?: Record<string, string> } | undefined,
+  { key, value }: { key: string; value: RegExp },
+) => value.test(from?.parameters?.[key] ?? '');
+
+/** Kubernetes deletes a snapshot by its content's policy, which was the class's when it was taken. */
+function survivesNamespace(
+  { uid, content }: Partial<VolumeSnapshotFacts>,
+  snapshotClass: VolumeSnapshotClassFacts | undefined,
+): SurvivalAnswer {
+  if (content) return content.isRetained ? 'yes' : 'no';
+  if (snapshotClass && snapshotClass.deletionPolicy !== 'Retain') return 'no';
+  return snapshotClass && !uid ? 'yes' : 'unknown';
+}
+
+/**
+ * The one answer to which losses a snapshot survives. Protection, statuses and plans all read it.
+ *
+ * @param snapshot - Without a UID, one that would be taken now.
+ */
 export function snapshotStorage(
   context: AssessContext,
-  { claim = '', className }: Pick<VolumeSnapshotFacts, 'claim' | 'className'>,
+  snapshot: Partial<VolumeSnapshotFacts>,
 ): SnapshotStorage {
   const { inputs, claims, persistentVolumes } = context;
+  const { claim = '', className, copyLocation: recorded } = snapshot;
   const { volumeName = '', storageClassName } = claims.get(claim) ?? {};
   const volume = persistentVolumes.get(volumeName);
-  const classes = {
-    snapshotClass: inputs.snapshots?.classes?.find(it => it.name === className),
-    storageClass: inputs.storageClasses.find(
-      it => it.name === storageClassName,
-    ),
-  };
-  const { snapshotClass, storageClass } = classes;
-  const driver = snapshotClass?.driver ?? volume?.driver ?? '';
+  const named = inputs.snapshots?.classes?.find(it => it.name === className);
+  // A class that was created again says nothing about earlier snapshots.
+  const isRecreated =
+    Date.parse(named?.creationTimestamp ?? '') >
+    Date.parse(snapshot.creationTimestamp ?? '');
+  const snapshotClass = isRecreated ? undefined : named;
+  const storageClass = inputs.storageClasses.find(
+    it => it.name === storageClassName,
+  );
+  const driver = named?.driver ?? volume?.driver ?? '';
   const known = SNAPSHOT_DRIVERS.find(it => it.name.test(driver));
-  const { unless, requires, isNotAtomic } = known ?? {};
-  const matches = (
-    { key, value }: { key: string; value: RegExp },
-    from?: { parameters?: Record<string, string> },
-  ) => value.test(from?.parameters?.[key] ?? '');
-  if (requires && storageClass && !matches(requires, storageClass))
+  const { requires, isNotAtomic } = known ?? {};
+  if (requires && storageClass && !has(storageClass, requires))
     return { survives: SURVIVES_NOTHING, whyUnusable: requires.otherwise };
 
-  const isUnread =
-    (unless && !classes[unless.of]) || (requires && !storageClass);
-  const documented =
-    unless && matches(unless, classes[unless.of]) ? unless : known;
-  const stated =
-    snapshotClass?.copyLocation ??
-    (isUnread ? undefined : documented?.location);
-  const location = stated === 'invalid' ? undefined : stated;
+  // A class that now promises less may have been corrected.
+  const location = leastOf(
+    recorded,
+    locate(known, { snapshotClass, storageClass }),
+  );
+  const isStated =
+    location && (!known || location === snapshotClass?.copyLocation);
   const isPinned = volume && (isPinnedToHost(volume) || !!volume.singleCopy);
-  const policy = snapshotClass?.deletionPolicy === 'Retain' ? 'yes' : 'no';
   return {
     survives: survivesAt(location, {
       isPinned,
-      isStated: location && location === snapshotClass?.copyLocation,
-      namespace: snapshotClass ? policy : 'unknown',
+      statedBy: isStated ? `VolumeSnapshotClass ${className}` : undefined,
+      namespace: survivesNamespace(snapshot, snapshotClass),
     }),
+    location,
     node: isPinned ? pinnedNodes(context, volume)?.[0] : undefined,
     isNotAtomic,
     whyUnknown: whyUnknown(snapshotClass, location),
@@ -123,8 +171,10 @@ function whyUnknown(
   found: { name: string; driver: string } | undefined,
   location: CopyLocation | undefined,
 ): string {
+  if (location && location !== 'volume')
+    return 'The VolumeSnapshotContents cannot be read, so it is unknown whether the snapshots survive their namespace. Ask an administrator to run the setup check.';
   if (!found)
-    return 'The VolumeSnapshotClass of the snapshots is deleted or cannot be read, so it is unknown which losses they survive. Ask an administrator to run the setup check.';
+    return 'The VolumeSnapshotClass of the snapshots was deleted or cannot be read, so it is unknown which losses they survive. Ask an administrator to run the setup check.';
   if (location === 'volume')
     return 'The snapshots are stored with their volume, which may be on one node.';
   return `It is unknown where ${found.driver} stores snapshots. Ask a cluster administrator to annotate VolumeSnapshotClass ${found.name} with ${ANNOTATION_COPY_LOCATION}: volume, node, storage or remote.`;

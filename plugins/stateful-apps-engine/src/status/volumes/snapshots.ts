@@ -1,4 +1,5 @@
 import {
+  ANNOTATION_SNAPSHOT_CLASS,
   appUidOf,
   ClaimFacts,
   memoize,
@@ -6,6 +7,7 @@ import {
   ordinalOfClaim,
   SnapshotsView,
   SnapshotView,
+  splitNames,
   StatefulSetFacts,
   VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
@@ -119,7 +121,7 @@ export function findForeignSnapshot(
  * read the classes or the volume, Kubernetes picks the driver's default.
  */
 export function snapshotClassFor(
-  { inputs, persistentVolumes }: AssessContext,
+  { set, inputs, persistentVolumes }: AssessContext,
   { name, volumeName = '', storageClassName }: ClaimFacts,
 ): { found?: VolumeSnapshotClassFacts; missing?: string } {
   const volume = persistentVolumes.get(volumeName);
@@ -132,12 +134,34 @@ export function snapshotClassFor(
       missing: `${storage} has no CSI driver, which snapshots require.`,
     };
   if (!volume || !classes) return {};
-  const fitting = classes.filter(({ driver }) => driver === volume.driver);
+  const { parameters } =
+    inputs.storageClasses.find(it => it.name === storageClassName) ?? {};
+  const isElsewhere = ({ parameters: own }: VolumeSnapshotClassFacts) =>
+    own?.clusterid &&
+    parameters?.clusterid &&
+    own.clusterid !== parameters.clusterid;
+  const fitting = classes.filter(
+    it => it.driver === volume.driver && !isElsewhere(it),
+  );
+  const named = splitNames(
+    set.annotations[ANNOTATION_SNAPSHOT_CLASS]?.toLowerCase() ?? '',
+  );
+  if (named.length > 0) {
+    const chosen = fitting.find(it => named.includes(it.name));
+    return chosen
+      ? { found: chosen }
+      : {
+          missing: `The annotation ${ANNOTATION_SNAPSHOT_CLASS} names no VolumeSnapshotClass that fits PVC ${name}.`,
+        };
+  }
   const found =
     fitting.length === 1 ? fitting[0] : fitting.find(it => it.isDefault);
   if (found) return { found };
   return {
-    missing: `${storage} has no ${fitting.length > 0 ? 'default ' : ''}VolumeSnapshotClass for its driver ${volume.driver}.`,
+    missing:
+      fitting.length > 0
+        ? `${storage} has no default VolumeSnapshotClass for its driver ${volume.driver}. Name one in the app's annotation ${ANNOTATION_SNAPSHOT_CLASS}.`
+        : `${storage} has no VolumeSnapshotClass for its driver ${volume.driver}${parameters?.clusterid ? ' and its clusterID' : ''}.`,
   };
 }
 
@@ -159,7 +183,13 @@ function snapshotView(
   facts: VolumeSnapshotFacts,
 ): SnapshotView {
   const { set, inputs } = context;
-  const { name, claim = '', takenAt, isReady, className } = facts;
+  const { name, claim = '', takenAt, isReady, className, content } = facts;
+  const policy = content?.isRetained ? 'Retain' : 'Delete';
+  // The class says nothing about a pre-provisioned content.
+  const ofClass = facts.importedFrom
+    ? undefined
+    : inputs.snapshots?.classes?.find(it => it.name === className)
+        ?.deletionPolicy;
   const state = isReady ? 'ready' : 'pending';
   return {
     name,
@@ -171,14 +201,8 @@ function snapshotView(
     error: isReady ? undefined : facts.error,
     set: facts.set,
     scheduledSet: facts.scheduledSet,
-    deletionPolicy: inputs.snapshots?.classes?.find(it => it.name === className)
-      ?.deletionPolicy,
-    ...(facts.importedFrom && {
-      isImported: true,
-      // The class says nothing about a pre-provisioned content.
-      deletionPolicy:
-        facts.content && (facts.content.isRetained ? 'Retain' : 'Delete'),
-    }),
+    deletionPolicy: content ? policy : ofClass,
+    ...(facts.importedFrom && { isImported: true }),
     ...(isForeign(context, facts) && { isForeign: true }),
   };
 }

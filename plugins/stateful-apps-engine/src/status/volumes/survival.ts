@@ -114,7 +114,7 @@ function survivesNode(
       };
 }
 
-function volumeSurvival(
+export function volumeSurvival(
   context: AssessContext,
   volume: PersistentVolumeFacts,
 ): SurvivalVerdict {

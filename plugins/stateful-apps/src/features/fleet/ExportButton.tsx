@@ -48,6 +48,8 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   lastRestore: ({ protection }) =>
     protection && (protection.lastRestore?.triedAt ?? 'never'),
   lastRestoreKind: it => it.protection?.lastRestore?.kind,
+  protectionCode: it => it.protection?.code,
+  protectionIsStated: it => it.protection?.isStated,
 };
 
 /** A spreadsheet runs a cell that starts like a formula, even a quoted one. Some locales also start a cell at a semicolon. */

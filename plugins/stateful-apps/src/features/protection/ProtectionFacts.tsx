@@ -72,7 +72,12 @@ export function ProtectionFacts({ protection }: { protection: Protection }) {
   const classes = useStyles();
   const t = useText();
   const facts = {
-    schedule: schedule && <code>{visibleText(schedule.text)}</code>,
+    schedule: schedule && (
+      <>
+        <code>{visibleText(schedule.text)}</code>
+        {schedule.tool && ` (${visibleText(schedule.tool)})`}
+      </>
+    ),
     interval: schedule && formatInterval(schedule.intervalSeconds, t),
     next: schedule && nextRun(schedule, t),
     newest: newestAt ? ago(newestAt, t) : t('fleet.protection.noCopy'),

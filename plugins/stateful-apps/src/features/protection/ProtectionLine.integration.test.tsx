@@ -59,6 +59,7 @@ it("lists a failing tool, and shows a restore's warning before its steps", async
     tools: [{ name: 'CronJob dump', state: 'failing', reason: '<b>No</b>.' }],
     restores: [
       {
+        source: 'Velero backup b1',
         backup: 'nightly-1',
         takenAt: inMinutes(-60),
         claims: ['data-db-0'],
@@ -78,3 +79,23 @@ it("lists a failing tool, and shows a restore's warning before its steps", async
     /It starts all workloads\.1\. Restore\..*velero restore create/,
   );
 });
+
+it.each([true, false])(
+  "shows a CronJob's word as stated, and offers a first schedule beside its own (cell: %s)",
+  async isCell => {
+    const protection = {
+      state: 'protected',
+      reason: '',
+      isStated: true,
+      isSchedulable: true,
+      schedule: { ...schedule, tool: 'CronJob dump' },
+    };
+    await renderInTestApp(
+      <ProtectionLine isCell={isCell} app={app} protection={protection} />,
+    );
+    expect(screen.getByText('Protected (stated)')).toBeInTheDocument();
+    expect(screen.queryAllByRole('button').map(it => it.textContent)).toEqual(
+      isCell ? [] : ['Set a schedule'],
+    );
+  },
+);

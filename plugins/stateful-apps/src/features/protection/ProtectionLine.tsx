@@ -93,10 +93,13 @@ export function ProtectionLine(props: {
   const tones = useToneStyles();
   const t = useText();
   if (!protection) return null;
-  const { state, newestAt, schedule, survives } = protection;
+  const { state, newestAt, survives, isStated } = protection;
+  const schedule = protection.schedule?.tool ? undefined : protection.schedule;
   const firstLoss = LOSS_KINDS.find(it => survives?.[it] === 'no');
   const reason = visibleSentence(protection.reason);
-  const current = { word: t(`fleet.protection.${state}`), tone: TONES[state] };
+  const current = isStated
+    ? { word: t('fleet.protection.stated'), tone: TONES['no-data'] }
+    : { word: t(`fleet.protection.${state}`), tone: TONES[state] };
   const { word, tone } = props.isOutdated ? lastKnown(current, t) : current;
   const isSelfEvident = state === 'protected' || state === 'unprotected';
   const mayBeScheduled =
@@ -138,7 +141,9 @@ export function ProtectionLine(props: {
         <SetSchedule
           app={app}
           present={schedule?.text}
-          isChange={Boolean(schedule) || mayBeScheduled}
+          isChange={
+            Boolean(schedule) || (mayBeScheduled && !protection.schedule)
+          }
         />
       )}
       {!isCell && <Details cluster={app.cluster} protection={protection} />}

@@ -9,6 +9,7 @@ import { Age } from '../../components/Age';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Tone } from '../../model/appearance';
+import { visibleText } from '../../model/text';
 
 const TONES: Record<SurvivalAnswer, Tone> = {
   yes: 'good',
@@ -43,7 +44,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsSurvivalTable' },
 );
 
-function Cell({ answer, basis, source, takenAt }: SurvivingCopy) {
+function Cell({ answer, basis, statedBy, source, takenAt }: SurvivingCopy) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -54,7 +55,11 @@ function Cell({ answer, basis, source, takenAt }: SurvivingCopy) {
       </strong>{' '}
       {basis && (
         <span className={classes.detail}>
-          ({t(`fleet.protection.basis.${basis}`)})
+          (
+          {statedBy
+            ? t('fleet.protection.statedBy', { name: visibleText(statedBy) })
+            : t(`fleet.protection.basis.${basis}`)}
+          )
         </span>
       )}
       {takenAt && (

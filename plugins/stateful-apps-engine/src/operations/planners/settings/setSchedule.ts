@@ -8,10 +8,10 @@ import {
   quote,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
+import { WITHOUT_SNAPSHOTS } from '../../../protection/sources/snapshots';
 import { describeRetained } from '../../../protection/sources/describeRetention';
 import {
-  needsAtomicCopy,
-  NOT_ATOMIC,
+  doubtAboutFiles,
   whyMaybeNotOnClaims,
 } from '../../../protection/evidence/doubts';
 import { appData } from '../../../protection/evidence/appData';
@@ -50,8 +50,7 @@ function findMissing(context: AssessContext): string[] {
     inputs.snapshotSchedule?.disabled,
     inputs.snapshots
       ? (inputs.snapshots.unreadable ??
-        (lack &&
-          `${lack} Ask a cluster administrator for storage with snapshots.`))
+        (lack && `${lack} ${WITHOUT_SNAPSHOTS}`))
       : 'The VolumeSnapshots have not been read yet.',
   ].flatMap(it => it ?? []);
 }
@@ -80,7 +79,7 @@ function snapshotLimits(
       (lost.length > 0 &&
         `The snapshots may be lost with their ${lost.join(' or ')}.`),
     stored.find(it => it.survives.pvc.answer === 'unknown')?.whyUnknown,
-    stored.some(it => it.isNotAtomic) && needsAtomicCopy(context) && NOT_ATOMIC,
+    stored.some(it => it.isNotAtomic) && doubtAboutFiles(context),
     describeRetained(context),
     whyMaybeNotOnClaims(context),
     isSplit &&

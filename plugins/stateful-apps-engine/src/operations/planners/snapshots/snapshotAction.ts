@@ -1,4 +1,5 @@
 import {
+  ANNOTATION_COPY_LOCATION,
   appUidOf,
   ClaimFacts,
   PodPin,
@@ -8,6 +9,7 @@ import {
 import { AssessContext, IdentitySlot } from '../../../status/context';
 import { isReady } from '../../../status/identityState';
 import { snapshotClassFor } from '../../../status/volumes/snapshots';
+import { snapshotStorage } from '../../../status/volumes/snapshotStorage';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { ReplicaClaim } from './replicaClaims';
 
@@ -46,6 +48,19 @@ function imagesOf(
     )?.containers;
   const text = containers?.map(it => `${it.name}=${it.image}`).join();
   return text ? { [SNAPSHOT_KEYS.images]: text } : {};
+}
+
+/** A class can be edited, so the snapshot keeps where it was stored. */
+function locationOf(
+  context: AssessContext,
+  claim: ClaimFacts,
+): Record<string, string> {
+  const className = snapshotClassFor(context, claim).found?.name;
+  const { location } = snapshotStorage(context, {
+    claim: claim.name,
+    className,
+  });
+  return location ? { [ANNOTATION_COPY_LOCATION]: location } : {};
 }
 
 /** No template describes a PVC that the pod template names, so its snapshot does. */
@@ -111,6 +126,7 @@ export function snapshotAction(
             ...(!isHealthy && { [SNAPSHOT_KEYS.unhealthy]: 'true' }),
             ...(isStopped && { [SNAPSHOT_KEYS.stopped]: 'true' }),
             ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
+            ...locationOf(context, claim),
             ...annotate(claim),
           },
         },

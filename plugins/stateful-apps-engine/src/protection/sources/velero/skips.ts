@@ -4,7 +4,9 @@ import {
   matchesLabels,
   PodFacts,
   shellCommand,
+  VELERO_CLASS,
   VeleroBackupFacts,
+  VeleroRun,
   VeleroScope,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
@@ -89,7 +91,7 @@ function whyNoFiles(
 }
 
 /** Why Velero was told to leave the PVC out, with the fix. */
-function whyExcluded(
+export function whyExcluded(
   backup: VeleroBackupFacts,
   { claim, podLabels }: Subject,
 ): string | undefined {
@@ -102,6 +104,20 @@ function whyExcluded(
   return backup.hasResourcePolicy
     ? `Its resource policy may skip the PVC. ${runVelero('backup', backup)}`
     : undefined;
+}
+
+/** The CSI driver of the PVC's volume. */
+export const driverOf = (context: AssessContext, { claim }: Subject) =>
+  context.persistentVolumes.get(claim?.volumeName ?? '')?.driver;
+
+/** Whether the Backup, or the pod's annotation, asks for a file-system backup of the PVC. */
+export function isAskedForFiles(
+  { set }: AssessContext,
+  { copiesFiles }: VeleroBackupFacts,
+  { pod, volume }: Subject,
+): boolean {
+  const { included = [], excluded = [] } = (pod ?? set).veleroOptIn ?? {};
+  return copiesFiles ? !excluded.includes(volume) : included.includes(volume);
 }
 
 /** Whether the pod's template is newer than the Backup, which may then not have seen its opt-in. */
@@ -128,22 +144,13 @@ function isOptInNew(
 export function explainSkip(
   context: AssessContext,
   backup: VeleroBackupFacts,
-  uploads: number,
+  { uploads, snapshots }: VeleroRun,
   subject: Subject,
 ): Gap | undefined {
-  const { name, claim, pod, volume } = subject;
+  const { name, claim, volume } = subject;
   const { source = '' } =
     context.persistentVolumes.get(claim?.volumeName ?? '') ?? {};
   const check = runVelero('backup', backup);
-  // Backup sync restores no DataUploads, so more operations than uploads can hide a copy.
-  if (
-    !WITHOUT_SNAPSHOTS.includes(source) &&
-    (backup.hasSnapshots || backup.operations > uploads)
-  )
-    return {
-      code: 'ToolUnknown',
-      reason: `Velero took snapshots, but does not record of which PVCs. ${check}`,
-    };
   const idle = (fix: string): Gap => ({
     code: 'ToolIdle',
     reason: `Velero backup ${backup.name} has no data of ${name}. ${fix}`,
@@ -153,12 +160,29 @@ export function explainSkip(
     reason: `Velero backup ${backup.name} completed, but skipped ${name}. ${cause}`,
   });
   const excluded = whyExcluded(backup, subject);
+  const isAsked = isAskedForFiles(context, backup, subject);
+  const { attempted, completed } = backup.csiSnapshots;
+  const maybeSaved =
+    backup.hasNativeSnapshots || snapshots < Math.min(attempted, completed);
+  const wantsSnapshot =
+    backup.takesSnapshots &&
+    driverOf(context, subject) &&
+    !excluded &&
+    !isAsked;
+  if (wantsSnapshot && backup.hasErrors && !maybeSaved)
+    return {
+      code: 'ToolFailing',
+      reason: `Velero backup ${backup.name} has errors, and no snapshot of ${name}. Velero requires a VolumeSnapshotClass of its driver with the label ${VELERO_CLASS}=true. ${check}`,
+    };
+  // Backup sync restores no DataUploads, so more operations than uploads can hide a copy.
+  const mayBeMoved = attempted === 0 && backup.operations > uploads;
+  if (!WITHOUT_SNAPSHOTS.includes(source) && (maybeSaved || mayBeMoved))
+    return {
+      code: 'ToolUnknown',
+      reason: `Velero took snapshots, but none of ${name} was seen. ${check}`,
+    };
   if (excluded) return idle(excluded);
-  const optIn = (pod ?? context.set).veleroOptIn;
   const obstacle = whyNoFiles(backup, subject, source);
-  const isAsked = backup.copiesFiles
-    ? !optIn?.excluded.includes(volume)
-    : optIn?.included.includes(volume);
   if (isAsked)
     return !backup.copiesFiles && isOptInNew(context, backup, subject)
       ? undefined

@@ -1,20 +1,21 @@
 import {
-  ANNOTATION_COPY_LOCATION,
   asSentence,
-  ToolCopy,
+  includesNamespace,
+  VeleroBackupFacts,
   VeleroRecord,
   VeleroResult,
   VeleroRun,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { isLive } from '../../../status/contextQueries';
-import {
-  snapshotStorage,
-  survivesAt,
-} from '../../../status/volumes/snapshotStorage';
-import { Copy, Gap, overdueAt, Report, Source } from '../../evidence/Source';
-import { needsAtomicCopy } from '../../evidence/doubts';
 import { appData } from '../../evidence/appData';
+import {
+  CATCHING_UP,
+  latenessOf,
+  scheduleOfTool,
+} from '../../evidence/lateness';
+import { Copy, Gap, Report, Source } from '../../evidence/Source';
+import { copyOf, impliedResult, isProven, toolCopiesOf } from './copies';
 import { restoreSteps } from './restoreSteps';
 import { applies, explainSkip, runVelero, Subject, subjectOf } from './skips';
 
@@ -26,49 +27,10 @@ const OUTCOMES: ReadonlyArray<VeleroResult['outcome']> = [
   'running',
 ];
 
-/** The one rule for whether a record proves a copy. */
-function isProven({ result, backup }: VeleroRecord, now: number): boolean {
-  return (
-    result.outcome === 'copied' &&
-    backup.outcome === 'completed' &&
-    Date.parse(backup.expiresAt ?? '') > now
-  );
-}
-
-function copyOf(
-  context: AssessContext,
-  { location, serviceNamespace }: VeleroRun,
-  { backup, result }: VeleroRecord,
-  claim: string,
-): Copy {
-  const { set } = context;
-  const stated = location?.copyLocation;
-  const source = `Velero backup ${backup.name}`;
-  const isOfFiles = result.method === 'files';
-  return {
-    of: claim,
-    source,
-    summary: `${source} copied all PVCs to ${backup.location}.`,
-    takenAt: backup.startedAt,
-    survives: survivesAt(
-      stated === 'invalid'
-        ? undefined
-        : (stated ?? (serviceNamespace ? 'storage' : 'remote')),
-      {
-        isStated: stated && stated !== 'invalid',
-        namespace: serviceNamespace === set.namespace ? 'no' : 'yes',
-      },
-    ),
-    whyUnknown: `It is unknown which losses Velero's storage location ${backup.location} survives. Ask a cluster administrator to set its annotation ${ANNOTATION_COPY_LOCATION} to node, storage or remote.`,
-    isNotAtomic: !isOfFiles && snapshotStorage(context, { claim }).isNotAtomic,
-    ...(isOfFiles &&
-      needsAtomicCopy(context) && {
-        doubt: `Velero copied ${set.workload?.image?.name ?? 'the app'}'s files while it ran, so they may not restore. Use the data mover or a dump.`,
-      }),
-  };
-}
-
-function explainRecord({ result, backup }: VeleroRecord, name: string): Gap {
+function explainRecord(
+  { result, backup }: Omit<VeleroRecord, 'claim'>,
+  name: string,
+): Gap {
   const check = runVelero('backup', backup);
   if (result.outcome === 'failed')
     return {
@@ -86,13 +48,38 @@ function explainRecord({ result, backup }: VeleroRecord, name: string): Gap {
   };
 }
 
+const isOlder = ({ claim }: Subject, { startedAt }: VeleroBackupFacts) =>
+  claim?.phase === 'Bound' &&
+  Date.parse(startedAt) >= Date.parse(claim.creationTimestamp ?? '');
+
+/** Velero's server can narrow a Backup's namespaces, which the Schedule does not show. */
+function explainExclusion(
+  { set }: AssessContext,
+  { schedule, backup, failed }: VeleroRun,
+  subject: Subject,
+): Gap | undefined {
+  const found = [failed, backup].find(
+    it =>
+      it &&
+      isOlder(subject, it) &&
+      !includesNamespace(it.scope, set.namespace) &&
+      !(Date.parse(schedule.changedAt ?? '') > Date.parse(it.startedAt)),
+  );
+  return (
+    found && {
+      code: 'ToolIdle',
+      reason: `Velero backup ${found.name} excludes the namespace ${set.namespace}, although its schedule does not. Remove the namespace's label velero.io/exclude-from-backup, or add the label that the schedule selects namespaces by.`,
+    }
+  );
+}
+
 /** What a Schedule's newest completed Backup did with one PVC. */
 function judgeClaim(
   context: AssessContext,
   run: VeleroRun,
   subject: Subject,
 ): Copy | Gap {
-  const { backup, schedule, uploads } = run;
+  const { backup, schedule } = run;
   const { name, claim } = subject;
   const rank = (it: VeleroRecord) => OUTCOMES.indexOf(it.result.outcome);
   const [record] = context.inputs
@@ -100,16 +87,19 @@ function judgeClaim(
       it => it.claim.uid === claim?.uid && it.backup.uid === backup?.uid,
     )
     .sort((a, b) => rank(a) - rank(b));
-  if (record)
-    return isProven(record, context.now)
-      ? copyOf(context, run, record, name)
-      : { ...explainRecord(record, name), of: name };
-  const skip =
+  const isIncluded =
     backup &&
-    claim?.phase === 'Bound' &&
-    Date.parse(backup.startedAt) >= Date.parse(claim.creationTimestamp ?? '') &&
-    applies(context, backup.scope, subject) &&
-    explainSkip(context, backup, uploads, subject);
+    isOlder(subject, backup) &&
+    applies(context, backup.scope, subject);
+  const result =
+    record?.result ?? (isIncluded && impliedResult(context, backup, subject));
+  if (result && backup)
+    return isProven({ result, backup }, context.now)
+      ? copyOf(context, run, { result, backup }, name)
+      : { ...explainRecord({ result, backup }, name), of: name };
+  const skip =
+    explainExclusion(context, run, subject) ??
+    (isIncluded && explainSkip(context, backup, run, subject));
   return {
     of: name,
     ...(skip || {
@@ -122,7 +112,7 @@ function judgeClaim(
 
 /** Why none of a Schedule's copies is current. */
 function faultOf(run: VeleroRun, now: number): Gap | undefined {
-  const { schedule, backup, location, dueAt } = run;
+  const { schedule, backup, location, timing } = run;
   const gap = (code: Gap['code'], text: string): Gap => ({
     code,
     reason: `Velero schedule ${schedule.name} ${text}. ${runVelero('schedule', schedule)}`,
@@ -133,11 +123,14 @@ function faultOf(run: VeleroRun, now: number): Gap | undefined {
       code: 'ToolFailing',
       reason: `Velero's storage location ${backup.location} ${location ? 'is unavailable' : 'does not exist'}. Ask a cluster administrator to check it.`,
     };
-  if (run.hasFailed) return gap('ToolFailing', 'failed in its last backup');
-  if (now >= overdueAt(dueAt)) return gap('ToolFailing', 'is overdue');
-  return dueAt
-    ? undefined
-    : gap('ToolUnknown', 'has a cron expression that is not understood');
+  if (run.failed) return gap('ToolFailing', 'failed in its last backup');
+  if (!timing)
+    return gap('ToolUnknown', 'has a cron expression that is not understood');
+  const { state } = latenessOf(timing, now);
+  if (state === 'overdue') return gap('ToolFailing', 'is overdue');
+  return state === 'catching-up'
+    ? { ...gap('ToolUnknown', CATCHING_UP), isPending: true }
+    : undefined;
 }
 
 function reportOf(
@@ -145,7 +138,7 @@ function reportOf(
   run: VeleroRun,
   subjects: Subject[],
 ): Report {
-  const { schedule, backup, dueAt } = run;
+  const { schedule, backup, timing } = run;
   const name = `Velero schedule ${schedule.name}`;
   const tool = { id: 'velero', name };
   const only = (gap: Gap) => ({ tool, copies: [], gaps: [gap] });
@@ -158,18 +151,19 @@ function reportOf(
   const found = subjects.map(it => judgeClaim(context, run, it));
   const gaps = found.filter(it => 'code' in it);
   // A Schedule for manifests alone is common, and its faults put no data at risk.
-  const isForData = found.some(it => !('code' in it) || it.code !== 'ToolIdle');
-  const fault = isForData && faultOf(run, context.now);
-  if (fault) return only(fault);
+  if (found.length === gaps.filter(it => it.code === 'ToolIdle').length)
+    return { tool, copies: [], gaps };
+  const fault = faultOf(run, context.now);
+  const copies = found.filter(it => 'source' in it);
+  const changes = [
+    (timing && latenessOf(timing, context.now).until) ?? NaN,
+    Date.parse(backup?.expiresAt ?? ''),
+  ];
   return {
-    tool,
-    copies: found.filter(it => 'source' in it),
-    gaps,
-    changesAt: Math.min(
-      ...[overdueAt(dueAt), Date.parse(backup?.expiresAt ?? '')].filter(
-        it => it > context.now,
-      ),
-    ),
+    ...(fault ? only(fault) : { tool, copies, gaps }),
+    schedule: timing && scheduleOfTool(name, timing),
+    takenAt: copies.map(it => it.takenAt),
+    changesAt: Math.min(...changes.filter(it => it > context.now)),
   };
 }
 
@@ -207,18 +201,6 @@ function copyTimes(context: AssessContext): string[] {
     .map(it => it.backup.startedAt);
 }
 
-function toolCopyOf({ backup, claim, result }: VeleroRecord): ToolCopy {
-  return {
-    tool: 'velero',
-    source: `Velero backup ${backup.name}`,
-    backup,
-    claim,
-    method: result.method,
-    takenAt: backup.startedAt,
-    expiresAt: backup.expiresAt,
-  };
-}
-
 export const velero: Source = {
   reports: context =>
     context.inputs.velero
@@ -229,9 +211,7 @@ export const velero: Source = {
       : [],
   restore: {
     tool: 'velero',
-    copies: inputs =>
-      inputs.velero?.records.filter(it => isProven(it, 0)).map(toolCopyOf) ??
-      [],
+    copies: inputs => (inputs.velero ? toolCopiesOf(inputs.velero) : []),
     steps: (namespace, found) =>
       restoreSteps(
         found[0].copy.backup,
