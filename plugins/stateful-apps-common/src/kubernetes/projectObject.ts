@@ -1,12 +1,6 @@
 import { FactsByResource, ImageDefaults, ResourceName } from '../model';
 import { MemberDetector } from './detect/providers';
-import {
-  projectCronJob,
-  projectVeleroBackup,
-  projectVeleroLocation,
-  projectVeleroRecord,
-  projectVeleroSchedule,
-} from './project/backupTools';
+import { TOOL_PROJECTORS } from './project/backupTools';
 import {
   projectDisruptionBudget,
   projectEvent,
@@ -54,12 +48,7 @@ const PROJECTORS: Projectors = {
   volumesnapshots: projectVolumeSnapshot,
   volumesnapshotclasses: projectVolumeSnapshotClass,
   volumesnapshotcontents: projectSnapshotContent,
-  schedules: projectVeleroSchedule,
-  backups: projectVeleroBackup,
-  backupstoragelocations: projectVeleroLocation,
-  podvolumebackups: projectVeleroRecord('files'),
-  datauploads: projectVeleroRecord('mover'),
-  cronjobs: projectCronJob,
+  ...TOOL_PROJECTORS,
 };
 
 /**

@@ -105,6 +105,7 @@ export class ToolWatches implements ToolLookup {
     const { cluster, store } = this.options;
     const { namespace } = set;
     const unreadable = whyUnreadable(
+      'read-cronjobs',
       'cronjobs',
       this.#cronJobs.stateOf('cronjobs', namespace),
       { cluster, namespace },

@@ -60,13 +60,18 @@ export class VeleroWatches {
     const { state = 'loading', isAbsent } = schedules ?? {};
     if (isAbsent || state === 'loading' || state === 'forbidden')
       return undefined;
-    const unlisted = whyUnreadable('schedules', schedules, this.options);
+    const unlisted = whyUnreadable(
+      'read-velero',
+      'schedules',
+      schedules,
+      this.options,
+    );
     if (unlisted) return { unreadable: unlisted };
     const unreadable = DETAILS.map(it =>
       // Velero has had DataUploads only since 1.12.
       it === 'datauploads' && stateOf(it)?.isAbsent
         ? undefined
-        : whyUnreadable(it, stateOf(it), this.options),
+        : whyUnreadable('read-velero', it, stateOf(it), this.options),
     ).find(Boolean);
     return { unreadable };
   }

@@ -22,7 +22,7 @@ import { claimStem } from './StoreIndexes';
 import { isTemporaryPodOf, mayBeTemporary } from './temporaryPodNames';
 
 type Finders = {
-  [R in ResourceName]: (
+  [R in ResourceName]?: (
     store: DefaultClusterStore,
     facts: FactsByResource[R],
   ) => string[];
@@ -76,12 +76,6 @@ const FINDERS: Finders = {
   backupstoragelocations: store => uidsOf([...store.all('statefulsets')]),
   podvolumebackups: byRecord,
   datauploads: byRecord,
-  cronjobs: (store, { namespace = '', name }) =>
-    uidsOf(
-      store.indexes.setsByNamespace
-        .get(namespace)
-        .filter(it => backupCronJobOf(it) === name),
-    ),
   nodes: byNode,
 
   events: (store, { involved, namespace }) => {
@@ -135,14 +129,17 @@ const FINDERS: Finders = {
 /**
  * The UIDs of the StatefulSets affected by a change to this object. An extra
  * one only costs an assessment, but a missing one leaves an outdated status on
- * screen.
+ * screen. A resource without a finder affects its whole namespace.
  */
 export function affectedStatefulSets<R extends ResourceName>(
   store: DefaultClusterStore,
   resource: R,
   facts: FactsByResource[R],
 ): string[] {
-  return FINDERS[resource](store, facts);
+  return (
+    FINDERS[resource]?.(store, facts) ??
+    uidsOf(store.indexes.setsByNamespace.get(facts.namespace ?? ''))
+  );
 }
 
 /** The name of the CronJob that an app's annotation names. */

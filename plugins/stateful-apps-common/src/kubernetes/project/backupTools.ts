@@ -82,7 +82,7 @@ function projectScope(spec: Fields): VeleroScope {
 }
 
 /** Projects a Schedule of Velero. */
-export const projectVeleroSchedule = projector(
+const projectVeleroSchedule = projector(
   ({
     spec,
     status,
@@ -113,7 +113,7 @@ function projectClasses(annotations: Fields): { classes?: string[] } {
 }
 
 /** Projects a Backup of Velero. Its errors can name other namespaces, so they are not kept. */
-export const projectVeleroBackup = projector(
+const projectVeleroBackup = projector(
   (
     { spec, status, labels, annotations },
     { creationTimestamp = '', deletionTimestamp },
@@ -155,7 +155,7 @@ export const projectVeleroBackup = projector(
 const CLOUD_PROVIDER = /^(velero\.io\/)?(aws|gcp|azure|alibabacloud)$/;
 
 /** Projects a BackupStorageLocation. */
-export const projectVeleroLocation = projector(
+const projectVeleroLocation = projector(
   ({
     spec,
     status,
@@ -184,7 +184,7 @@ function projectOutcome(
 }
 
 /** Projects a PodVolumeBackup (`files`) or a DataUpload (`mover`). */
-export const projectVeleroRecord = (method: VeleroResult['method']) =>
+const projectVeleroRecord = (method: VeleroResult['method']) =>
   projector(
     (
       { spec, status, labels, annotations },
@@ -250,7 +250,7 @@ function projectWritable({
 }
 
 /** Projects a CronJob. Of its Job template, only the volumes are kept. */
-export const projectCronJob = projector(
+const projectCronJob = projector(
   (parts): Omit<CronJobFacts, keyof ObjectFacts> => {
     const { spec, status, annotations, metadata } = parts;
     return {
@@ -266,3 +266,13 @@ export const projectCronJob = projector(
     };
   },
 );
+
+/** The projectors of other backup tools' resources. */
+export const TOOL_PROJECTORS = {
+  schedules: projectVeleroSchedule,
+  backups: projectVeleroBackup,
+  backupstoragelocations: projectVeleroLocation,
+  podvolumebackups: projectVeleroRecord('files'),
+  datauploads: projectVeleroRecord('mover'),
+  cronjobs: projectCronJob,
+};
