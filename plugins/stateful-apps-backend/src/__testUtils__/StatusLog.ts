@@ -29,7 +29,8 @@ function isAlarming({
 /** Neither a quorum repair nor a backup of the emptied cluster ends a loss, and their plans report that. */
 function hasEarlierLoss({ plan: { loss, backup } }: RepairRun): boolean {
   return Boolean(
-    backup?.afterLossAt ?? loss?.sentence.includes('from before the loss'),
+    (backup?.holds ?? 'expected') !== 'expected' ||
+    (backup?.afterLossAt ?? loss?.sentence.includes('from before the loss')),
   );
 }
 

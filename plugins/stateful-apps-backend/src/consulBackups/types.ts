@@ -10,16 +10,15 @@ import {
 /** What the caller knows about a snapshot. The repository adds what it reads from the file. */
 export type NewBackup = Pick<
   BackupManifest,
-  | 'app'
-  | 'setUid'
-  | 'owners'
-  | 'trigger'
-  | 'createdBy'
-  | 'afterLossAt'
-  | 'isDuringLoss'
-  | 'isOfUnhealthyApp'
+  'app' | 'setUid' | 'owners' | 'trigger' | 'createdBy' | 'isOfUnhealthyApp'
 > & {
   consul: Omit<BackupManifest['consul'], 'index' | 'term'>;
+  /** How the snapshot with this cluster ID relates to a loss. An upload defaults to the marks of a backup with its data. */
+  marksOf?: (
+    clusterId?: string,
+  ) =>
+    | Pick<BackupManifest, 'afterLossAt' | 'isDuringLoss' | 'lostClusterId'>
+    | undefined;
   /** Default: when saving starts. */
   createdAt?: string;
   /** When the latest full restore ended. Keys that it removed are no loss. */
@@ -43,6 +42,7 @@ export interface SnapshotSummary {
   /** Set only if the records show Enterprise. */
   edition?: 'enterprise';
   datacenter?: string;
+  clusterId?: string;
 }
 
 /** Encrypted snapshots in a store, with their index in the database. */
@@ -115,6 +115,8 @@ export interface BackupTaker {
 export type BackupToRestore = BackupView & {
   hasSameOwners?: boolean;
   isDamaged?: boolean;
+  /** The app's own backups, newest first. */
+  ownBackups?: BackupManifest[];
 };
 
 /** What a restore needs of backups. */

@@ -52,6 +52,8 @@ export interface BackupManifest {
     acl?: boolean;
     /** Raft node IDs of the servers, which tell a new cluster from the one before it. */
     nodeIds?: string[];
+    /** The snapshot's cluster ID, which names its data. Absent without a service mesh CA, and in backups from 0.11.0 and earlier. */
+    clusterId?: string;
   };
   /** The snapshot as Consul wrote it. */
   snapshot: {
@@ -75,6 +77,8 @@ export interface BackupManifest {
    * count as the last backup, and restoring it brings the loss back.
    */
   isDuringLoss?: boolean;
+  /** With `isDuringLoss`: the cluster ID of the lost data, if it had one. */
+  lostClusterId?: string;
   /** Set if the app required action when it was taken. Retention keeps the newest backup without it. */
   isOfUnhealthyApp?: boolean;
   /** Set on the first backup after a sharp drop in keys: the last backup from before the drop. */

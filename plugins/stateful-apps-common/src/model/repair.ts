@@ -222,8 +222,12 @@ export interface RepairPlan {
     | 'trigger'
     | 'afterLossAt'
     | 'isDuringLoss'
+    | 'lostClusterId'
     | 'isForeign'
-  >;
+  > & {
+    /** Whether it has the lost data. Absent unless the app has lost data. */
+    holds?: 'expected' | 'other' | 'unknown';
+  };
   madeAt: string;
   /**
    * When the plan expires, because its names, addresses and IDs may have

@@ -78,8 +78,6 @@ export interface RepairNote {
    * @remarks `type: integer`
    */
   index?: number;
-  /** With `restore-sent`: the ID of the emptied cluster, if the app has lost its data. */
-  emptiedId?: string;
   /** The volume that `restore-volumes` gives a PVC, and its reclaim policy before the restore. */
   incoming?: { claim: string; volume: string; policy: string };
 }

@@ -3,10 +3,11 @@ export * from './compareState';
 export * from './diff';
 export * from './gracePeriod';
 export { backupBeforeDrop } from './keyDrops';
-export { lacksLostData, recoveryOffer, survivingServers } from './loss';
-export * from './lossBeforeBackup';
+export { recoveryOffer, survivingServers } from './loss';
+export { marksOfBackup, marksOfUpload } from './lossBeforeBackup';
 export * from './missingData';
 export * from './ownership';
+export { originOf, placeRestored } from './placeBackup';
 export {
   expiredBackups,
   type RetentionPolicy,

@@ -1,8 +1,9 @@
 import { consulInputs } from '../status/__testUtils__/consulInputs';
 import { nextRaftRecord } from '../status/records/nextRaftRecord';
-import { lacksLostData, recoveryOffer, survivingServers } from './loss';
+import { recoveryOffer, survivingServers } from './loss';
 import { lossBeforeBackup } from './lossBeforeBackup';
 import { isForeignBackup } from './ownership';
+import { placeBackup } from './placeBackup';
 
 const at = (minute: number) =>
   new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString();
@@ -51,6 +52,7 @@ describe('lossBeforeBackup', () => {
     index: 20,
     nodeIds: ['new'],
     afterLossAt: at(20),
+    isDuringLoss: true,
   });
   const fresh = { index: 30, nodeId: 'new' };
   const young = { highest: 30 };
@@ -197,7 +199,9 @@ describe('lossBeforeBackup', () => {
   });
 });
 
-describe('lacksLostData', () => {
+describe('placeBackup without a cluster ID', () => {
+  const lacksLostData = (it, raft): boolean =>
+    placeBackup(it, [], { ...inputsOf(), raft }) === 'other';
   const { raft } = inputsOf('new', { lostAt: at(50) });
 
   it('recognizes a backup of the emptied cluster that has no mark', () => {

@@ -7,53 +7,15 @@ import {
   BackupView,
   hasTrait,
   RaftMark,
-  RaftRecord,
 } from '../common';
-import { isLossAccepted } from '../status/acceptedLoss';
 import { isAhead } from '../status/consul/raftMarks';
-import { totalLossOf } from '../status/records/losses';
 import { raftAnswersOf } from '../status/records/raftAnswers';
-
-export function sharesServer(
-  backup: Pick<BackupManifest, 'consul'>,
-  nodeIds: ReadonlyArray<string | undefined>,
-): boolean {
-  return backup.consul.nodeIds?.some(id => nodeIds.includes(id)) ?? false;
-}
-
-/** The node IDs that only a backup of the emptied cluster can have. `-node-id` gives it the lost cluster's. */
-function serversSinceLoss(raft: RaftRecord | undefined): string[] {
-  const ids = raft?.servers.map(it => it.nodeId) ?? [];
-  // A restore brings a loss back on the same servers.
-  if (!raft?.lost || raft.lost.at === raft.emptiedAt) return [];
-  const lost = raft.clusterId?.holders ?? [raft.lost.highest];
-  return lost.some(it => ids.includes(it.nodeId)) ? [] : ids;
-}
-
-/**
- * Whether restoring a backup leaves the recorded loss as it is, because the
- * backup was taken after that loss.
- *
- * @internal
- */
-export function lacksLostData(
-  backup: Pick<
-    BackupManifest,
-    'afterLossAt' | 'createdAt' | 'counts' | 'consul'
-  >,
-  raft: RaftRecord,
-): boolean {
-  const { afterLossAt, createdAt, counts } = backup;
-  const total = totalLossOf(raft);
-  // A backup that was taken before the loss was detected has no mark.
-  if (total && sharesServer(backup, serversSinceLoss(raft))) return true;
-  const lostAt = Date.parse((total ?? raft.lost)?.at ?? '');
-  return (
-    afterLossAt !== undefined &&
-    (counts?.keys === 0 ||
-      [createdAt, afterLossAt].some(at => Date.parse(at) >= lostAt))
-  );
-}
+import {
+  candidatesOf,
+  placeBackup,
+  serversSinceLoss,
+  sharesServer,
+} from './placeBackup';
 
 /** Whether a restore of this whole backup leaves the app with a data loss status. */
 export function bringsLossBack(
@@ -111,16 +73,7 @@ export function recoveryOffer(
   const isRecreated = verdict.reason === 'RecreatedEmpty';
   const loss = isRecreated ? raft?.lost : undefined;
   const lostAt = loss?.at ?? verdict.since ?? inputs.now;
-  const newServers = loss ? serversSinceLoss(raft) : [];
-
-  // An upload can come from any cluster.
-  const taken = backups.filter(({ trigger }) => trigger !== 'upload');
-  const candidates = taken.filter(
-    (backup, position) =>
-      Date.parse(backup.createdAt) <= Date.parse(loss?.at ?? inputs.now) &&
-      !sharesServer(backup, newServers) &&
-      !isOfEmptiedCluster(backup, taken.slice(position + 1), inputs),
-  );
+  const candidates = candidatesOf(backups, inputs);
   const backup = candidates.find(
     (it, position) => !isBehind(it, candidates[position + 1]),
   );
@@ -130,6 +83,11 @@ export function recoveryOffer(
   const sentences = [
     `The backup was taken ${age} before the loss was detected. Writes after the backup are lost.`,
   ];
+  if (placeBackup(backup, backups, inputs) === 'unknown') {
+    sentences.push(
+      'A loss was accepted after it was taken, so it is unknown whether it has the lost data.',
+    );
+  }
   if (backup.setUid !== appUidOf(statefulSet)) {
     sentences.push('It is a backup of an earlier StatefulSet with this name.');
   }
@@ -138,10 +96,14 @@ export function recoveryOffer(
       'It was taken from a surviving server without a leader, and can lack the last writes before the outage.',
     );
   }
-  const skipped = taken
-    .slice(0, taken.indexOf(backup))
+  const skipped = backups
+    .slice(0, backups.indexOf(backup))
     .find(
-      it => it.afterLossAt && it.counts?.keys && !sharesServer(it, newServers),
+      it =>
+        it.trigger !== 'upload' &&
+        it.afterLossAt &&
+        it.counts?.keys &&
+        !sharesServer(it, serversSinceLoss(raft)),
     );
   if (skipped) {
     sentences.push(
@@ -150,22 +112,6 @@ export function recoveryOffer(
   }
 
   return { backupId: backup.id, lostAt, message: sentences.join(' ') };
-}
-
-/**
- * Whether the backup follows an earlier loss that nobody resolved. Recreating
- * the StatefulSet, or accepting the loss, makes the new data the data to keep.
- */
-function isOfEmptiedCluster(
-  backup: BackupManifest,
-  older: readonly BackupManifest[],
-  inputs: Pick<AppInputs, 'statefulSet' | 'now'>,
-): boolean {
-  const { afterLossAt: at } = backup;
-  if (at === undefined) return false;
-  if (backup.isDuringLoss || backup.counts?.keys === 0) return true;
-  const before = older.find(({ afterLossAt }) => afterLossAt !== at);
-  return before?.setUid === backup.setUid && !isLossAccepted({ at }, inputs);
 }
 
 /** A survivor can lag so far that the backup before it has more data. */

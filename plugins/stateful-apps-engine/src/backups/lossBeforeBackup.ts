@@ -1,23 +1,37 @@
-import { AppInputs, appUidOf, BackupManifest } from '../common';
+import {
+  AppInputs,
+  appUidOf,
+  BackupManifest,
+  RaftRecord,
+  RepairPlan,
+} from '../common';
 import { isLossAccepted } from '../status/acceptedLoss';
 import { totalLossOf } from '../status/records/losses';
-import { sharesServer } from './loss';
+import { placeById, sharesServer } from './placeBackup';
+
+type Marks = Pick<
+  BackupManifest,
+  'afterLossAt' | 'isDuringLoss' | 'lostClusterId'
+>;
 
 interface BackupFacts {
   inputs: AppInputs;
   /** As reported by the server that took the snapshot. */
-  snapshot: { index?: number; nodeId?: string; isStale?: boolean };
+  snapshot: {
+    index?: number;
+    nodeId?: string;
+    isStale?: boolean;
+    clusterId?: string;
+  };
   /** Backups of this name, newest first. */
   backups: readonly BackupManifest[];
-  /** The latest completed quorum repair or full restore. */
-  restored?: {
-    at: string;
-    /** That of the backup whose data it restored or continued. */
-    afterLossAt?: string;
-    isDuringLoss?: boolean;
-    /** When it was approved, if it is a quorum repair, which ends no earlier loss. */
-    repairedFrom?: string;
-  };
+  /** The latest completed quorum repair or full restore, with the marks of the backup whose data it restored or continued. */
+  restored?: Marks &
+    Pick<NonNullable<RepairPlan['backup']>, 'holds'> & {
+      at: string;
+      /** When it was approved, if it is a quorum repair, which ends no earlier loss. */
+      repairedFrom?: string;
+    };
 }
 
 /** How long after a run's end a probe can first show its restore. */
@@ -27,13 +41,42 @@ function isRestoredSince({ restored }: BackupFacts, at: string): boolean {
   return restored !== undefined && restored.at >= at;
 }
 
-/** When the loss that the status reports was detected, unless a run has just ended it. */
+/** When the loss that the status reports was detected, unless the lost data has just returned. */
 function openLossAt(facts: BackupFacts): string | undefined {
-  const { lost } = facts.inputs.raft ?? {};
-  const { repairedFrom = '' } = facts.restored ?? {};
-  return [lost, lost?.first].find(
-    it => it && (!isRestoredSince(facts, it.at) || it.at < repairedFrom),
-  )?.at;
+  const { raft } = facts.inputs;
+  const byId = placeById(facts.snapshot.clusterId, raft);
+  if (byId) return byId === 'other' ? raft?.lost?.at : undefined;
+  const {
+    repairedFrom = '',
+    holds = 'expected',
+    isDuringLoss,
+  } = facts.restored ?? {};
+  const isEnded = (at: string): boolean =>
+    holds === 'expected' &&
+    !isDuringLoss &&
+    isRestoredSince(facts, at) &&
+    at >= repairedFrom;
+  return [raft?.lost, raft?.lost?.first].find(it => it && !isEnded(it.at))?.at;
+}
+
+/** The name of the data that the cluster has in place of the lost data. */
+function nameDuringLoss(
+  facts: BackupFacts,
+  lostAt: string,
+  previous?: BackupManifest,
+): string {
+  const { restored, snapshot, inputs } = facts;
+  const isRestored = [lostAt, previous?.createdAt ?? ''].every(at =>
+    isRestoredSince(facts, at),
+  );
+  if (restored && !restored.repairedFrom && isRestored)
+    return restored.afterLossAt ?? restored.at;
+  // A backup that raced with the detection has already named this loss.
+  const isNamed =
+    previous &&
+    (previous.isDuringLoss || !totalLossOf(inputs.raft)) &&
+    sharesServer(previous, [snapshot.nodeId]);
+  return (isNamed && previous.afterLossAt) || lostAt;
 }
 
 /** The recorded servers, or the snapshot's server if it is none of them. */
@@ -86,21 +129,18 @@ function isRestoredOutside(
  * for a recreated StatefulSet or after the database was lost. So the snapshot
  * is also compared with the remembered Raft log and with the previous backup: a
  * Raft index never decreases, not even in a restore.
- *
- * @internal
  */
 export function lossBeforeBackup(facts: BackupFacts): string | undefined {
   const { inputs, snapshot, restored } = facts;
-  const previous = facts.backups.find(({ trigger }) => trigger !== 'upload');
+  const taken = facts.backups.filter(({ trigger }) => trigger !== 'upload');
+  const [previous] = taken;
   const lostAt = openLossAt(facts);
-  if (lostAt) {
-    // A backup that raced with the detection has already named this loss.
-    const isNamed =
-      previous?.afterLossAt && sharesServer(previous, [snapshot.nodeId]);
-    return isNamed ? previous.afterLossAt : lostAt;
-  }
+  if (lostAt) return nameDuringLoss(facts, lostAt, previous);
   if (isOfUnseenCluster(facts)) return inputs.now;
   if (!previous) return undefined;
+  // Data that returns gets its name back. The previous backup's ID can be pinned.
+  const same = taken.find(it => it.consul.clusterId === snapshot.clusterId);
+  if (snapshot.clusterId && same && same !== previous) return same.afterLossAt;
   const wasRestored = isRestoredOutside(facts, previous);
   if (!wasRestored && isRestoredSince(facts, previous.createdAt))
     return restored?.afterLossAt;
@@ -110,20 +150,41 @@ export function lossBeforeBackup(facts: BackupFacts): string | undefined {
 }
 
 /**
- * Whether a backup that is about to be saved is of a cluster whose loss of all
- * data the status reports, or is about to report.
+ * The marks of a backup that is about to be saved.
  *
  * @internal
  */
-export function isDuringLoss(facts: BackupFacts): boolean {
+export function marksOfBackup(facts: BackupFacts): Marks {
   const { inputs, restored } = facts;
-  if (lossBeforeBackup(facts) === undefined) return false;
-  if (totalLossOf(inputs.raft) || isOfUnseenCluster(facts)) return true;
-  // The backup after a restore can be faster than the status.
-  return Boolean(
+  const afterLossAt = lossBeforeBackup(facts);
+  if (afterLossAt === undefined) return {};
+  const during = { afterLossAt, isDuringLoss: true };
+  if (
+    (totalLossOf(inputs.raft) && openLossAt(facts)) ||
+    isOfUnseenCluster(facts)
+  )
+    return { ...during, lostClusterId: inputs.raft?.clusterId?.id };
+  // The backup after an undo can be faster than the status.
+  const isUndone =
     restored?.isDuringLoss &&
-    !restored.repairedFrom &&
     Date.parse(inputs.now) - Date.parse(restored.at) <= NOTICE_MS &&
-    !isLossAccepted(restored, inputs),
-  );
+    !isLossAccepted(restored, inputs);
+  return isUndone
+    ? { ...during, lostClusterId: restored.lostClusterId }
+    : { afterLossAt };
+}
+
+/**
+ * The marks of an upload that has the emptied cluster's ID.
+ *
+ * @internal
+ */
+export function marksOfUpload(
+  clusterId: string | undefined,
+  raft: RaftRecord | undefined,
+): Marks | undefined {
+  const { id, replacedBy } = raft?.clusterId ?? {};
+  return clusterId && clusterId === replacedBy && totalLossOf(raft)
+    ? { afterLossAt: raft?.lost?.at, isDuringLoss: true, lostClusterId: id }
+    : undefined;
 }

@@ -13,7 +13,7 @@ import {
   KeyDrop,
   keysOf,
 } from './keyDrops';
-import { sharesServer } from './loss';
+import { sharesServer } from './placeBackup';
 
 /** A loss that nobody has undone by then is taken to be intended. */
 const REPORT_MS = 30 * 24 * 3_600_000;

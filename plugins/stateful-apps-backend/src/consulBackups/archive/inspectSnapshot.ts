@@ -1,10 +1,13 @@
 import { SnapshotSummary } from '../types';
 import { readState } from './archive';
-import { MsgpackError } from './msgpack';
+import { decode, fieldsOf, MsgpackError, text } from './msgpack';
 import { RecordReader, registrationOf, StateRecord } from './records';
 import { StateCheck } from './StateCheck';
 
-type Origin = Pick<SnapshotSummary, 'version' | 'edition' | 'datacenter'>;
+type Origin = Pick<
+  SnapshotSummary,
+  'version' | 'edition' | 'datacenter' | 'clusterId'
+>;
 
 /**
  * Reads a snapshot to its end, verifies it and counts its records.
@@ -39,9 +42,15 @@ export async function inspectSnapshot(
   }
 }
 
-/** `meta.json` lacks these facts, but the servers' entries in the catalog have them. */
+/** `meta.json` lacks these facts, but the CA's configuration and the servers' entries in the catalog have them. */
 function noteOrigin(origin: Origin, record: StateRecord): void {
   if (record.type === 'enterprise') origin.edition = 'enterprise';
+  if (record.type === 'caConfig') {
+    const id = text(fieldsOf(decode(record.buffer, record.at)), 'ClusterID');
+    // As a server reports it in `TrustDomain`.
+    if (/^[\w-]{1,64}$/.test(id))
+      origin.clusterId = `${id.toLowerCase()}.consul`;
+  }
   if (record.type !== 'services') return;
   const server = registrationOf(record);
   if (!server?.node.isServer) return;

@@ -3,6 +3,7 @@ import { ConflictError, InputError } from '@backstage/errors';
 import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
 import {
   backupBeforeDrop,
+  originOf,
   expiredBackups,
   isForeignBackup,
   RetentionPolicy,
@@ -67,13 +68,10 @@ export class DefaultBackupRepository implements BackupRepository {
         { isUpload },
       );
       const earlier = await this.#withRenamed(app, backup.setUid);
-      // A download that is uploaded again has the same data, or lacks it.
-      const { afterLossAt, isDuringLoss } =
-        (isUpload &&
-          earlier.find(
-            it => it.snapshot.sha256 === summary.sha256 && it.afterLossAt,
-          )) ||
-        backup;
+      const { afterLossAt, isDuringLoss, lostClusterId } =
+        backup.marksOf?.(summary.clusterId) ??
+        (isUpload ? originOf(summary, earlier) : undefined) ??
+        {};
       const manifest = withoutUndefined<BackupManifest>({
         format: 1,
         id,
@@ -92,6 +90,7 @@ export class DefaultBackupRepository implements BackupRepository {
           version: backup.consul.version ?? summary.version,
           edition: backup.consul.edition ?? summary.edition,
           datacenter: backup.consul.datacenter ?? summary.datacenter,
+          clusterId: summary.clusterId,
         },
         snapshot: {
           bytes: summary.bytes,
@@ -102,6 +101,7 @@ export class DefaultBackupRepository implements BackupRepository {
         counts: summary.counts,
         afterLossAt,
         isDuringLoss,
+        lostClusterId,
         isOfUnhealthyApp: backup.isOfUnhealthyApp,
       });
       const beforeDrop = backupBeforeDrop(manifest, earlier, backup.restoredAt);

@@ -41,7 +41,10 @@ describe.each(databases.eachSupportedId())('backup store scan, %p', id => {
     it('finds the backups again, in several replicas at once', async () => {
       const { save } = await harness.start();
       const afterLossAt = '2026-01-01T00:00:00.000Z';
-      const backups = [await save(), await save({ afterLossAt })].reverse();
+      const backups = [
+        await save(),
+        await save({ marksOf: () => ({ afterLossAt }) }),
+      ].reverse();
       await harness.loseDatabase();
       const replicas = [await harness.start(), await harness.start()];
       const lists = replicas.map(({ repository }) => repository.list(APP));

@@ -9,11 +9,15 @@ import {
   isRestore,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
-import { isDuringLoss, lossBeforeBackup } from '@stateful-apps/engine/backups';
+import { marksOfBackup } from '@stateful-apps/engine/backups';
 import { randomUUID } from 'node:crypto';
 import { AppLookup } from '../../status/AppLookup';
 import { AppRecord } from '../../status/AppStore';
-import { BackupSettings, scheduleOf, whyDisabled } from '../../protection/settings';
+import {
+  BackupSettings,
+  scheduleOf,
+  whyDisabled,
+} from '../../protection/settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { StoredRun } from '../../protection/scheduler/BackupRuns';
 import { BackupSlot } from '../../protection/scheduler/BackupSlots';
@@ -177,10 +181,8 @@ export class BackupRunner implements BackupTaker {
     { ref, setUid }: Pick<StoredRun, 'ref' | 'setUid'>,
     head: SnapshotHead & { isStale: boolean },
     backups: BackupManifest[],
-  ): Promise<
-    Pick<NewBackup, 'consul' | 'afterLossAt' | 'isDuringLoss' | 'restoredAt'>
-  > {
-    const { apps, repairs, repository } = this.options;
+  ): Promise<Pick<NewBackup, 'consul' | 'marksOf' | 'restoredAt'>> {
+    const { apps, repairs } = this.options;
     const inputs = apps.inputsOf(ref);
     if (appUidOf(inputs.statefulSet) !== setUid) {
       throw new Error('The StatefulSet was recreated during the backup.');
@@ -188,35 +190,30 @@ export class BackupRunner implements BackupTaker {
     const clusters = backups.map(it => it.app.cluster);
     const {
       request,
+      backup,
       approvedAt,
       dataBackAt,
       endedAt = dataBackAt,
     } = (await repairs.lastRestore(ref, clusters)) ?? {};
     // A rebuild continues the data that it found, including an earlier loss.
-    const source = isRestore(request)
-      ? await repository.find(request.backup)
-      : backups.find(({ trigger }) => trigger !== 'upload');
-    const facts = {
-      inputs,
-      snapshot: head,
-      backups,
-      restored: endedAt
-        ? {
-            at: endedAt,
-            afterLossAt: source?.afterLossAt,
-            isDuringLoss: source?.isDuringLoss && source.setUid === setUid,
-            repairedFrom: isRestore(request) ? undefined : approvedAt,
-          }
-        : undefined,
-    };
+    const continued = backups.find(({ trigger }) => trigger !== 'upload');
+    const source = backup
+      ? { ...backup, isDuringLoss: backup.isDuringLoss && !backup.isForeign }
+      : { afterLossAt: continued?.afterLossAt, repairedFrom: approvedAt };
+    const restored = endedAt ? { ...source, at: endedAt } : undefined;
     const { nodeId, version, edition, datacenter, acl } = head;
     const known = inputs.raft?.servers.map(server => server.nodeId) ?? [];
     // The remembered servers may be those of a cluster that was just lost.
     const nodeIds = !nodeId || known.includes(nodeId) ? known : [nodeId];
     return {
       consul: { version, edition, datacenter, acl, nodeIds },
-      afterLossAt: lossBeforeBackup(facts),
-      isDuringLoss: isDuringLoss(facts) || undefined,
+      marksOf: clusterId =>
+        marksOfBackup({
+          inputs,
+          snapshot: { ...head, clusterId },
+          backups,
+          restored,
+        }),
       restoredAt: isRestore(request) ? endedAt : undefined,
     };
   }

@@ -109,6 +109,9 @@ export class BackupAccess {
         backup.isForeign &&
         isOfOwners(backup, await this.ownersOf(store.get(ref))),
       isDamaged: await repository.isDamaged(backup),
+      ownBackups: (await this.list(ref, credentials)).filter(
+        it => !it.isForeign,
+      ),
     };
   }
 

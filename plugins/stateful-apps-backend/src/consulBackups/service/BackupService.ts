@@ -19,7 +19,11 @@ import {
   SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { hasSlot, recoveryOffer } from '@stateful-apps/engine/backups';
+import {
+  hasSlot,
+  marksOfUpload,
+  recoveryOffer,
+} from '@stateful-apps/engine/backups';
 import { callerOf } from '../../auth/callers';
 import { Clock, isoTime } from '../../lib/clock';
 import { CallOptions } from '../../lib/http';
@@ -32,11 +36,23 @@ import { Rehearsals } from '../rehearsal/Rehearsals';
 import { BackupStorage } from '../repository/createBackupStorage';
 import { BackupRunner } from '../runs/BackupRunner';
 import { BackupRuns, toRunView } from '../../protection/scheduler/BackupRuns';
-import { BackupState, BackupStates, setKeyOf } from '../../protection/scheduler/BackupStates';
+import {
+  BackupState,
+  BackupStates,
+  setKeyOf,
+} from '../../protection/scheduler/BackupStates';
 import { ConsulStatus } from '../runs/ConsulStatus';
 import { LiveSnapshots } from '../runs/LiveSnapshots';
-import { isOfSet, RepairActivity, replacesData } from '../../protection/scheduler/RepairActivity';
-import { BackupSettings, isActive, scheduleOf } from '../../protection/settings';
+import {
+  isOfSet,
+  RepairActivity,
+  replacesData,
+} from '../../protection/scheduler/RepairActivity';
+import {
+  BackupSettings,
+  isActive,
+  scheduleOf,
+} from '../../protection/settings';
 import { BackupAccess } from './BackupAccess';
 
 /** Each of these makes Consul's leader write a whole snapshot. */
@@ -177,6 +193,8 @@ export class BackupService {
         trigger: 'upload',
         createdBy: callerOf(call.credentials),
         consul: {},
+        marksOf: clusterId =>
+          marksOfUpload(clusterId, this.options.inputs.inputsOf(ref)?.raft),
       },
       bytes,
       { signal: call.signal },

@@ -81,7 +81,6 @@ export const restoreBackup: ActionHandler<'restore-backup'> = async (
     {
       code: 'restore-sent',
       index: lastIndex(context),
-      emptiedId: context.inputs()?.raft?.clusterId?.replacedBy,
       restricted,
     },
   );

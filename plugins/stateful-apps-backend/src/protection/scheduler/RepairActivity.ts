@@ -1,6 +1,7 @@
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
+  RepairPlan,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -20,6 +21,8 @@ import { SetKey } from './BackupStates';
 export interface RepairSummary extends SetKey {
   id: string;
   request: RepairRequest;
+  /** For a restore: its backup, as planned. */
+  backup?: RepairPlan['backup'];
   approvedAt: string;
   endedAt?: string;
   /** Since when a running quorum repair has had all data back. */
@@ -146,6 +149,9 @@ async function read(query: Knex.QueryBuilder): Promise<RepairSummary[]> {
       (row.request.includes('"finish"') &&
         JSON.parse(row.plan).finishes?.request) ||
       JSON.parse(row.request),
+    backup: row.request.includes('"backup"')
+      ? JSON.parse(row.plan).backup
+      : undefined,
     approvedAt: row.approved_at,
     endedAt: row.ended_at ?? undefined,
   }));

@@ -1,4 +1,5 @@
 import { bringsLossBack } from '../../backups/loss';
+import { placeRestored } from '../../backups/placeBackup';
 import {
   AppInputs,
   ByWarning,
@@ -10,6 +11,7 @@ import {
   workOf,
 } from '../../common';
 import { oomKilledSince } from '../planners/restore/memory';
+import { LOSS_STAYS } from '../planners/restore/restoreLoss';
 import { isPartial } from '../planners/restore/restoreSteps';
 import { unfinishedWork } from '../steps/progress';
 
@@ -46,6 +48,16 @@ const OPENINGS = {
 const STILL_LOST =
   'The backup is of the emptied cluster, so the lost data is missing. Restore a backup from before the loss, or accept the loss.';
 
+function describeOpenLoss(
+  { plan: { backup } }: RepairRun,
+  inputs: AppInputs | undefined,
+): string | undefined {
+  if (bringsLossBack(backup)) return STILL_LOST;
+  return (
+    backup && inputs?.raft?.lost && LOSS_STAYS[placeRestored(backup, inputs)]
+  );
+}
+
 /** The result of a restore whose steps have all ended. It says "verified" only if it asks nothing of an operator. */
 export function describeResult(
   run: RepairRun,
@@ -59,7 +71,7 @@ export function describeResult(
     (run.changes?.warnings ?? []).map(({ code }) => texts[code]);
   const { followUp } = run.plan;
   const work = [
-    bringsLossBack(run.plan.backup) && !isPartial(request) && STILL_LOST,
+    !isPartial(request) && describeOpenLoss(run, inputs),
     ...describeOomKills(run, inputs),
     noted('keys-held'),
     noted('token-rejected'),

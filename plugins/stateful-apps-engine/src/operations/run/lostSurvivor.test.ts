@@ -61,7 +61,7 @@ it("names a repair's copy only if no backup is newer", () => {
         savedAt,
         backups: {
           isScheduled: true,
-          oldestAt: lastAt,
+          oldestAt: LONG_AGO,
           status: { state: 'ok', lastAt },
         },
       }),
@@ -70,5 +70,6 @@ it("names a repair's copy only if no backup is newer", () => {
     /newer than every backup\. Select "Restore the repair’s copy" on the Stateful tab\. Without that button, download/,
   );
   expect(describeWith(LONG_AGO, JUST_NOW)).toBe('');
+  expect(describeWith(LONG_AGO, '2999-01-01T00:00:00Z')).toBe('');
   expect(describeWith('never', LONG_AGO)).toBe('');
 });

@@ -64,12 +64,19 @@ export function selectRuns(runs: readonly RepairRun[]): Activity {
   };
 }
 
-/** The newest run, if it replaced all data with a backup of the emptied cluster. @internal */
+/** The newest run, if it replaced all data with a backup that lacks the lost data, or may lack it. @internal */
 export function emptiedByRestore({ latest }: Activity): AppInputs['emptied'] {
-  if (!latest || !bringsLossBack(latest.plan.backup)) return undefined;
+  const { backup } = latest?.plan ?? {};
+  const isDoubtful = backup?.holds === 'unknown';
+  if (!latest || !(isDoubtful || bringsLossBack(backup))) return undefined;
   const step = stepOf(latest, 'restore-backup');
   return step?.outcome === 'done' && step.endedAt
-    ? { setUid: latest.setUid, at: step.endedAt }
+    ? {
+        setUid: latest.setUid,
+        at: step.endedAt,
+        lostClusterId: backup?.lostClusterId,
+        isDoubtful,
+      }
     : undefined;
 }
 

@@ -36,6 +36,8 @@ function describeRestored(run: RepairRun): string {
   const backup = stepOf(run, 'restore-backup') && run.plan.backup;
   if (bringsLossBack(backup))
     return 'The restored backup is from after the data loss, and lacks the lost data.';
+  if (backup?.holds === 'other')
+    return 'The restored backup lacks the lost data.';
   return backup?.counts?.keys === 0
     ? 'The restored backup has no keys.'
     : 'The data is restored.';

@@ -52,14 +52,21 @@ export function withRestoredLoss(
   record: RaftRecord,
   inputs: AppInputs,
 ): RaftRecord {
-  const { setUid, at: emptiedAt } = inputs.emptied ?? {};
-  if (setUid !== appUidOf(inputs.statefulSet)) return record;
+  const {
+    setUid,
+    at: emptiedAt,
+    lostClusterId: id,
+    isDoubtful,
+  } = inputs.emptied ?? {};
+  if (isDoubtful || setUid !== appUidOf(inputs.statefulSet)) return record;
   if (!emptiedAt || emptiedAt === record.emptiedAt) return record;
   if (totalLossOf(record)) return { ...record, emptiedAt };
-  // The recorded ID can be that of either data, so it cannot confirm a later restore.
-  const { clusterId: _, ...rest } = record;
+  // The recorded ID can be that of either data, so the plan names the lost data.
+  const { clusterId, ...rest } = record;
+  const expected = id &&
+    clusterId && { clusterId: { id, holders: clusterId.holders } };
   const lost = { ...nextLoss(record, inputs), at: emptiedAt };
-  return { ...rest, emptiedAt, lost };
+  return { ...rest, ...expected, emptiedAt, lost };
 }
 
 /** Since when one of the recorded servers has run, so that no later loss can have happened. ISO 8601. */

@@ -1,4 +1,5 @@
 import { bringsLossBack } from '../../../backups/loss';
+import { lossAfterRestore } from '../../../backups/placeBackup';
 import {
   AppInputs,
   ConsulProbe,
@@ -64,7 +65,6 @@ export function planRestore(
     counts,
     trigger,
     afterLossAt,
-    isDuringLoss,
     isForeign,
   } = source;
   const backup = {
@@ -76,8 +76,8 @@ export function planRestore(
     counts,
     trigger,
     afterLossAt,
-    isDuringLoss,
     isForeign,
+    ...lossAfterRestore(source, source.ownBackups ?? [], inputs),
   };
   const { views } = subject.consul;
   const servers = views.map(({ slot, probe }) => ({
@@ -105,7 +105,12 @@ export function planRestore(
   return {
     ...plan,
     why: `The backup was taken at ${describeBackupTime(backup)}, at Raft index ${consul.index}.`,
-    ...describeLoss(request, source, probes, followUp.length > 0),
+    ...describeLoss(
+      request,
+      { ...backup, hasSameOwners: source.hasSameOwners },
+      probes,
+      followUp.length > 0,
+    ),
     ...(followUp.length > 0 && { followUp }),
     notChecked: [
       "Whether the backup's file is intact. The restore verifies that before it changes anything.",

@@ -1,6 +1,7 @@
 import { bringsLossBack } from '../../../backups/loss';
 import {
   asStatement,
+  BackupManifest,
   CodedPlan,
   ConsulProbe,
   describeBackupTime,
@@ -21,6 +22,17 @@ export type Backup = NonNullable<RepairPlan['backup']> & {
   hasSameOwners?: boolean;
   /** Its file was found to be cut short or altered when it was last read. */
   isDamaged?: boolean;
+  /** The app's own backups, newest first, which show what data it should have. */
+  ownBackups?: readonly BackupManifest[];
+};
+
+/** What a plan and its result say if the backup does not end the open loss. */
+export const LOSS_STAYS = {
+  expected: undefined,
+  other:
+    'The backup holds other data than the app lost. The data loss status stays until you restore the lost data or accept the loss.',
+  unknown:
+    'It is unknown whether the backup has the lost data. If the data loss status stays, check the data, then accept the loss or restore another backup.',
 };
 
 /** The loss that a user accepts before a restore. */
@@ -54,6 +66,9 @@ export function describeLoss(
     backup.afterLossAt !== undefined &&
       `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
     bringsLossBack(backup) && !isPartial(request) && statement('loss-returns'),
+    !bringsLossBack(backup) &&
+      !isPartial(request) &&
+      LOSS_STAYS[backup.holds ?? 'expected'],
     backup.isForeign &&
       `The backup belongs to another app${backup.hasSameOwners ? '' : ' or owner'}: ${formatAppName(backup.app)}.`,
     statement(request.safetyBackup === 'skip' ? 'no-undo' : 'undo'),

@@ -1,6 +1,7 @@
 import { ANNOTATION_SNAPSHOTS, wholeSeconds } from '../../../common';
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
+import { totalLossOf } from '../../records/losses';
 
 const HOUR_MS = 3_600_000;
 
@@ -12,21 +13,15 @@ function ageOf(ms: number): string {
   return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
 }
 
-/** A repair's copy from before the loss, unless a backup is known to be newer. */
+/** A repair's copy from before the loss, unless a backup with the lost data is newer. */
 function describeNewerCopy(
-  { inputs: { savedAt, backups } }: AssessContext,
+  { inputs: { savedAt = '', backups } }: AssessContext,
   lostAt: string,
 ): string {
-  const timeOf = (at = '') => Date.parse(at);
-  const [saved, lost] = [timeOf(savedAt), timeOf(lostAt)];
-  const last = timeOf(backups?.status?.lastAt);
-  if (!savedAt || !(saved <= lost) || (last >= saved && last <= lost))
-    return '';
-  const rank =
-    last < saved
-      ? 'That is newer than every backup'
-      : 'Prefer that copy to an older backup';
-  return `A repair saved the data at ${wholeSeconds(savedAt)}. ${rank}. Select "Restore the repair’s copy" on the Stateful tab. Without that button, download the copy from the repair's report, and upload it as a snapshot.`;
+  const saved = Date.parse(savedAt);
+  const last = Date.parse(backups?.status?.lastAt ?? '');
+  if (!(last < saved && saved <= Date.parse(lostAt))) return '';
+  return `A repair saved the data at ${wholeSeconds(savedAt)}. That is newer than every backup. Select "Restore the repair’s copy" on the Stateful tab. Without that button, download the copy from the repair's report, and upload it as a snapshot.`;
 }
 
 /** Describes the known backups of the app, except those that Backstage can restore. */
@@ -42,7 +37,8 @@ export function describeBackups(context: AssessContext): string {
     sentences.push(`${named} takes snapshots; check where it stores them.`);
   }
   const oldestAt = inputs.backups?.oldestAt;
-  const lostAt = inputs.raft?.lost?.at ?? inputs.now;
+  const lostAt =
+    (totalLossOf(inputs.raft) ?? inputs.raft?.lost)?.at ?? inputs.now;
   if (oldestAt && oldestAt <= lostAt) {
     // The tab has a button for this backup, and the restore form preselects it.
     return describeNewerCopy(context, lostAt);

@@ -95,6 +95,19 @@ export const checkRecreated: AppCheck = {
         ),
       };
     }
+    const { emptied } = context.inputs;
+    if (emptied?.isDoubtful && emptied.at >= at) {
+      return {
+        ...shared,
+        reason: 'RecreatedEmpty',
+        sentence:
+          'A backup was restored after a data loss, but it is unknown whether it has the lost data.',
+        next: operatorStep(
+          'Check the data. If it is right, accept the loss. Otherwise restore another backup.',
+          command,
+        ),
+      };
+    }
     const byHand = raft.clusterId?.replacedBy
       ? ''
       : ' After a restore by hand, accept the loss too, because no cluster ID can confirm the restore.';
