@@ -76,22 +76,22 @@ describe.each(Object.entries(SETUPS))('a %s server', (_, recording) => {
     expect(textOf(inputs)).not.toMatch(PROMISE);
   });
 
-  it.each([
-    ['/consul/data/jetstream', ['ContainerDataLost']],
-    ['', undefined],
-  ])('has no data on the PVC of a sidecar, if it reports %j', (path, risks) => {
-    const inputs = storingIn(path);
-    const mounts = [
-      inputs.statefulSet.templateMounts,
-      ...inputs.pods.map(it => it.mounts),
-    ];
-    for (const mount of mounts.flat()) mount.container = 'reloader';
-    const { volumes } = assessApp(inputs, 0).identities[0];
-    expect(volumes.find(it => it.claim)?.holdsData).toBeUndefined();
-    expect(volumes.find(it => it.source === 'container')?.sentence).toMatch(
-      /a container restart loses/i,
-    );
-    expect(risksOf(inputs)).toEqual(risks);
-    expect(textOf(inputs)).not.toMatch(PROMISE);
-  });
+  it.each(['/consul/data/jetstream', ''])(
+    'has no data on the PVC of a sidecar, if it reports %j',
+    path => {
+      const inputs = storingIn(path);
+      const mounts = [
+        inputs.statefulSet.templateMounts,
+        ...inputs.pods.map(it => it.mounts),
+      ];
+      for (const mount of mounts.flat()) mount.container = 'reloader';
+      const { volumes } = assessApp(inputs, 0).identities[0];
+      expect(volumes.find(it => it.claim)?.holdsData).toBeUndefined();
+      expect(volumes.find(it => it.source === 'container')?.sentence).toMatch(
+        /a container restart loses/i,
+      );
+      expect(risksOf(inputs)).toEqual(['ContainerDataLost']);
+      expect(textOf(inputs)).not.toMatch(PROMISE);
+    },
+  );
 });

@@ -3,7 +3,7 @@ import {
   ANNOTATION_REPLICATION,
 } from '../../annotations';
 import { asList, asName, asRecord } from '../../lib/json';
-import { ImageDefaults, WorkloadTraits } from '../../model';
+import { ImageDefaults, ImageTraits, WorkloadTraits } from '../../model';
 import { AppAnnotations } from './appAnnotations';
 import { describeImage } from './describeImage';
 import { defaultsFor, repositoryOf } from './imageDefaults';
@@ -12,7 +12,7 @@ import { TemplateContainer } from './templateContainer';
 
 type Raw = Record<string, unknown>;
 
-const SIDECAR = /metrics|exporter|jmx|reload|sidecar|proxy/;
+const SIDECAR = /metrics|exporter|jmx|reload|sidecar|proxy|backup/;
 
 function records(value: unknown): Raw[] {
   return asList(value, 128).map(item => asRecord(item) ?? {});
@@ -117,8 +117,47 @@ function mainContainers(
   return first ? [first] : containers.slice(0, 1);
 }
 
+/** Whether a container is named like a sidecar, or serves nothing and only borrows an image's tools. */
+function isSidecar(
+  { name, image, imageName, index, ports, readinessProbe }: TemplateContainer,
+  all: readonly TemplateContainer[],
+): boolean {
+  if (SIDECAR.test(name)) return true;
+  if (ports.length > 0 || readinessProbe) return false;
+  return (
+    ['busybox', 'alpine'].includes(imageName) ||
+    all.some(
+      it => it.index < index && it.image === image && !SIDECAR.test(it.name),
+    )
+  );
+}
+
+/** The facts about the app's image. If only sidecars mount the PVC, another container is the app. */
+function findImage(
+  candidates: readonly TemplateContainer[],
+  all: readonly TemplateContainer[],
+): ImageTraits | undefined {
+  const apps = all.filter(it => !isSidecar(it, all));
+  const mounting = candidates.filter(it => apps.includes(it));
+  return describeImage(
+    [
+      ...(mounting.length > 0 ? mounting : apps),
+      ...candidates,
+      ...all.slice(0, 1),
+    ],
+    all,
+  );
+}
+
 /** The labels that name a Helm release. */
 export const RELEASE_LABELS = ['app.kubernetes.io/instance', 'release'];
+
+/** The Helm release that these labels name. */
+export function releaseOf(
+  labels: Readonly<Record<string, string>>,
+): string | undefined {
+  return RELEASE_LABELS.map(key => labels[key]).find(Boolean);
+}
 
 const HOST_KEY =
   /host|addr|server|service|node|peer|member|seed|join|ur[il]|master|primary|leader|replicaof/i;
@@ -172,10 +211,9 @@ export function detectWorkload(
   const candidates = chosen
     ? [chosen]
     : mainContainers(spec, podSpec, containers);
-  // If only a sidecar mounts the PVC, the first container still shows where the data is.
-  const image =
-    describeImage(candidates, containers) ??
-    (chosen ? undefined : describeImage(containers.slice(0, 1), containers));
+  const image = chosen
+    ? describeImage(candidates, containers)
+    : findImage(candidates, containers);
   const main =
     candidates.find(it => !SIDECAR.test(it.name)) ?? candidates.at(0);
   const defaults = defaultsFor(images, main?.image ?? '');

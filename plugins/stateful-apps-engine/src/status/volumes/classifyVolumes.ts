@@ -16,6 +16,8 @@ export interface VolumeUses {
   byVolume: Map<string, VolumeUse>;
   /** The data directory of a well-known image, if no volume covers it. */
   inContainer?: string;
+  /** Whether only other containers than the app's mount the volumes that could hold its data. */
+  isBypassed: boolean;
   /** Whether the annotation or the image states that the pod has no other data. */
   isComplete: boolean;
 }
@@ -97,19 +99,18 @@ function mountOf(
  * Tells data from scratch space for an app that does not report its data
  * directory. A PVC counts as data if the app's container mounts it. For other
  * volumes, the annotation decides, then the image, then their names and mount paths.
- *
- * @param container - The container that runs the app, if that is known.
  */
 export function classifyVolumes(
-  { workload }: StatefulSetFacts,
+  { app, workload, initVolumes = [] }: StatefulSetFacts,
   pod: {
     volumes: readonly PodVolumeFacts[];
     mounts: readonly VolumeMountFacts[];
   },
   ignoresImageVolumes = false,
-  container = workload?.image?.container,
 ): VolumeUses {
   const { image, dataVolumes, unmounted = [] } = workload ?? {};
+  const container =
+    (app.provider && app.endpoint?.container) ?? image?.container;
   const volumes = pod.volumes.filter(
     it => sourceSurvival(it).survival !== 'not-data',
   );
@@ -118,7 +119,7 @@ export function classifyVolumes(
   const writable = (name: string) => mountsOf(name).filter(it => !it.readOnly);
   const isOfOtherContainer = (name: string) =>
     container !== undefined &&
-    mountsOf(name).length > 0 &&
+    (mountsOf(name).length > 0 || initVolumes.includes(name)) &&
     mountsOf(name).every(it => it.container !== container);
   const outlivingPod = volumes.filter(volume => {
     const { name, source } = volume;
@@ -208,6 +209,12 @@ export function classifyVolumes(
   return {
     byVolume,
     inContainer: dataVolumes ? undefined : uncovered?.path,
+    isBypassed:
+      outlivingPod.some(it => it.source === 'persistentVolumeClaim') &&
+      volumes.every(
+        ({ name }) =>
+          isOfOtherContainer(name) || byVolume.get(name)?.content === 'scratch',
+      ),
     isComplete: dataVolumes !== undefined || hasNoData,
   };
 }

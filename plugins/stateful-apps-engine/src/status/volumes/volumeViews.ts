@@ -130,13 +130,13 @@ function inferredViews(
   slot: IdentitySlot,
 ): VolumeView[] {
   const { set } = context;
-  const { provider, endpoint } = context.inputs.statefulSet.app;
+  // The completed app lacks a provider that does not apply, whose container is still the app's.
+  const { statefulSet } = context.inputs;
   const pod = identityVolumes(context, slot);
-  const { byVolume, inContainer, isComplete } = classifyVolumes(
-    set,
+  const { byVolume, inContainer, isBypassed, isComplete } = classifyVolumes(
+    statefulSet,
     pod,
     context.nodes.get(slot.pod?.nodeName ?? '')?.ignoresImageVolumes,
-    provider && endpoint?.container,
   );
   const stated = statedLocation(context, slot);
   const views = pod.volumes.map(volume => {
@@ -164,10 +164,17 @@ function inferredViews(
     !isComplete &&
     set.app.kind === 'other'
   ) {
-    if (!views.some(it => it.content === 'maybe-data'))
+    if (isBypassed)
+      views.push({
+        ...CONTAINER_FILES,
+        content: undefined,
+        holdsData: true,
+        isGuess: true,
+      });
+    else if (!views.some(it => it.content === 'maybe-data'))
       views.push({ ...CONTAINER_FILES });
     // A known database has its data somewhere, even if these volumes have none.
-    else if (set.workload?.image ?? provider)
+    else if (set.workload?.image ?? statefulSet.app.provider)
       views.push({
         ...CONTAINER_FILES,
         sentence:

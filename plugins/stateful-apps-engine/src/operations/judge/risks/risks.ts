@@ -90,11 +90,13 @@ const containerDataLost: RiskCheck = (subject, rounds) => {
   const volume = doubtfulVolumes(subject, rounds).find(
     it => it.source === 'container',
   );
-  return (
-    volume && {
-      sentence: `The ${volume.isGuess ? 'image' : 'app'} keeps its data in ${volume.mountPath}, which is on no volume. Any data there is lost with ${namesOf(stoppedIn(rounds))}. If you do not need it, ${scratchHint(subject.context, [volume])}.`,
-    }
-  );
+  if (!volume) return undefined;
+  const where = volume.mountPath
+    ? `The ${volume.isGuess ? 'image' : 'app'} keeps its data in ${volume.mountPath}, which is on no volume.`
+    : "The app's container mounts no volume for its data.";
+  return {
+    sentence: `${where} Any data there is lost with ${namesOf(stoppedIn(rounds))}. If you do not need it, ${scratchHint(subject.context, [volume])}.`,
+  };
 };
 
 const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
