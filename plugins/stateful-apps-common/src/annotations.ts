@@ -59,6 +59,18 @@ export const ANNOTATION_CATALOG_INFO = 'stateful-apps.io/catalog-info';
 export const ANNOTATION_ACCEPTED_LOSS = 'stateful-apps.io/accepted-loss';
 
 /**
+ * On a StatefulSet, as an annotation: the changes after which a replica still has
+ * its data, separated by commas. A change is named by its new PersistentVolume, by
+ * its new path on the volume as `/<path>`, or for a `hostPath` as `<pod>@<node>`.
+ *
+ * @public
+ */
+export const ANNOTATION_DATA_KEPT = 'stateful-apps.io/data-kept';
+
+/** On a StatefulSet, as an annotation: the changes that lost data, named as in {@link ANNOTATION_DATA_KEPT}. @public */
+export const ANNOTATION_DATA_LOST = 'stateful-apps.io/data-lost';
+
+/**
  * On a StatefulSet, as an annotation: the volumes that hold only caches,
  * separated by commas. Their loss is not reported, and they need no protection.
  * On a CronJob: the volumes that do not store its copies.

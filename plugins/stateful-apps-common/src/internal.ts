@@ -161,6 +161,8 @@ export * from './kubernetes/project/podVolumes';
 /** @internal */
 export * from './kubernetes/project/separation';
 /** @internal */
+export { parseLostAt } from './kubernetes/project/snapshots';
+/** @internal */
 export * from './kubernetes/project/statefulSet';
 /** @internal */
 export * from './kubernetes/project/templateHash';

@@ -5,6 +5,7 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
+  LossAcceptance,
   statefulAppsAppReadPermission,
   statefulAppsBackupRestorePermission,
 } from '@stateful-apps/backstage-plugin-common';
@@ -14,6 +15,7 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import { acceptedLossPatch } from '@stateful-apps/engine/operations';
+import { answerAnnotation } from '@stateful-apps/engine/status';
 import { z } from 'zod';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { auditEvent } from '../auth/audit';
@@ -32,7 +34,10 @@ interface Options {
   clock: Clock;
 }
 
-const acceptanceSchema = z.strictObject({ at: z.iso.datetime() });
+const acceptanceSchema = z.strictObject({
+  at: z.iso.datetime(),
+  hasData: z.boolean().optional(),
+});
 
 async function authorize(
   { settings, authorizer }: Options,
@@ -58,20 +63,33 @@ async function authorize(
 async function acceptLoss(
   { apps, repairGateway, clock }: Options,
   ref: AppRef,
-  at: string,
-): Promise<{ at: string }> {
+  { at, hasData }: LossAcceptance,
+): Promise<LossAcceptance> {
   const { view, statefulSet } = apps.record(ref);
-  if (Date.parse(view.loss?.at ?? '') !== Date.parse(at))
+  const { changes } = view.loss?.question ?? {};
+  const isAnswer = hasData !== undefined;
+  if (
+    Date.parse(view.loss?.at ?? '') !== Date.parse(at) ||
+    (isAnswer && !changes)
+  )
     throw new ConflictError(
       'That loss has ended, or another has followed. Check the app again. Nothing was changed.',
     );
   // The cluster's clock dates the loss, and can be ahead.
   const now = new Date(Math.max(clock.now(), Date.parse(at))).toISOString();
-  const { body } = acceptedLossPatch(ref.name, now);
+  const { metadata } = isAnswer
+    ? {
+        metadata: {
+          annotations: Object.fromEntries([
+            answerAnnotation(statefulSet, changes!, hasData),
+          ]),
+        },
+      }
+    : acceptedLossPatch(ref.name, now).body;
   try {
     await repairGateway.patchObject(
       { ...ref, resource: 'statefulsets' },
-      { metadata: { ...body.metadata, uid: statefulSet.uid } },
+      { metadata: { ...metadata, uid: statefulSet.uid } },
     );
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error;
@@ -79,7 +97,7 @@ async function acceptLoss(
       `The annotation of StatefulSet ${ref.name} may not have been written: ${error.message} If the loss is still shown, try again or run its command.`,
     );
   }
-  return { at };
+  return { at, hasData };
 }
 
 /** The route that accepts a data loss. */
@@ -88,9 +106,13 @@ export function addLossRoute(routes: RouteTable, options: Options): void {
   routes.forAllCallers(`POST ${APP_PATH}/accepted-losses`, {
     maxBody: '1kb',
     read: request => appWith(request, 'body', acceptanceSchema),
-    audit: ({ ref, at }) =>
-      auditEvent('app-repair', 'high', ref, { actionType: 'accept-loss', at }),
+    audit: ({ ref, at, hasData }) =>
+      auditEvent('app-repair', 'high', ref, {
+        actionType: 'accept-loss',
+        at,
+        ...(hasData !== undefined && { hasData }),
+      }),
     authorize: ({ ref }, call) => authorize(options, ref, call),
-    serve: ({ ref, at }) => acceptLoss(options, ref, at),
+    serve: ({ ref, ...given }) => acceptLoss(options, ref, given),
   });
 }

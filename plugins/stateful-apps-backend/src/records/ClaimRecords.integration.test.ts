@@ -1,7 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
-import { isoTime } from '../lib/clock';
 import { openDatabase } from '../lib/database/openDatabase';
 import { ClaimRecords } from './ClaimRecords';
 
@@ -22,26 +21,17 @@ const stored = text =>
     `${text} in the database`,
   );
 
-/** Observes a new StatefulSet with a new PVC. */
+const recordOf = (uid, state = 'ended') => ({
+  setUid: uid,
+  source: '',
+  claims: [
+    { name: 'data-db-0', uid: `${uid}-pvc`, setUid: uid, loss: { state } },
+  ],
+});
+
+/** Stores a new StatefulSet with a new PVC. */
 function observe(uid, requeue = () => {}) {
-  const now = isoTime(clock);
-  records.observe(
-    {
-      ref,
-      now,
-      statefulSet: {
-        uid,
-        creationTimestamp: now,
-        labels: {},
-        annotations: {},
-        app: {},
-      },
-      claims: [
-        { name: 'data-db-0', uid: `${uid}-pvc`, phase: 'Bound', labels: {} },
-      ],
-    },
-    requeue,
-  );
+  records.put(ref, recordOf(uid), requeue);
 }
 
 beforeEach(async () => {
@@ -58,14 +48,15 @@ beforeEach(async () => {
   await stored('first');
 });
 
-it('notices a recreation while the backend was down, and remembers it', async () => {
+it('remembers a record across a restart', async () => {
   await clock.advance(600 * MINUTE);
   records = await load();
   observe('second');
   await stored('second');
-  expect((await load()).of(ref)).toEqual([
-    { uid: 'second-pvc', formerUid: 'first-pvc' },
-  ]);
+  expect((await load()).of(ref)).toEqual({
+    claimRecord: recordOf('second'),
+    deletedClaims: [],
+  });
 });
 
 it('deletes a record an hour after its app', async () => {
@@ -77,13 +68,24 @@ it('deletes a record an hour after its app', async () => {
   await stored('goneAt');
   await clock.advance(2 * MINUTE);
   await stored('[]');
-  expect(records.of(ref)).toBeUndefined();
+  expect(records.of(ref)).toEqual({});
+});
+
+it('keeps an open loss after its app is deleted', async () => {
+  records.put(ref, recordOf('lost', 'open'), () => {});
+  records.start(() => true);
+  await clock.advance(200 * MINUTE);
+  await stored('goneAt');
+  expect(records.of(ref).claimRecord).toBeDefined();
 });
 
 it('learns of a PVC that another backend replica deleted', async () => {
   await (await load()).exempt(ref, 'first-pvc');
   await new Promise(resolve => observe('second', resolve));
-  expect([records.of(ref), (await load()).of(ref)]).toEqual([[], []]);
+  expect([records, await load()].map(it => it.of(ref).deletedClaims)).toEqual([
+    ['first-pvc'],
+    ['first-pvc'],
+  ]);
 });
 
 it('saves again after an outage of the database', async () => {
@@ -99,6 +101,6 @@ it('saves again after an outage of the database', async () => {
 
 it('discards a damaged record', async () => {
   await knex('claim_records').update({ record: '{' });
-  expect((await load()).of(ref)).toBeUndefined();
+  expect((await load()).of(ref)).toEqual({});
   await stored('[]');
 });

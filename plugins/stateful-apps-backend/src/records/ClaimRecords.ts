@@ -5,16 +5,9 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  ClaimLoss,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  claimLossesOf,
   ClaimRecord,
-  findReplacedClaims,
-  isRecordExpired,
-  nextClaimRecord,
-  withClaimLosses,
-} from '@stateful-apps/engine/status';
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { isRecordExpired } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { CommitGroup } from '../lib/database/CommitGroup';
@@ -51,7 +44,7 @@ interface Options {
 const deletedOf = (row?: Pick<Row, 'deleted'>): string[] =>
   JSON.parse(row?.deleted ?? '[]');
 
-/** Remembers each app's PVCs beyond its StatefulSet. Assessments read them from memory. */
+/** Remembers which data each app's volumes hold, also beyond its StatefulSet. Assessments read them from memory. */
 export class ClaimRecords {
   readonly #entries = new Map<string, Entry>();
   readonly #outage: OutageLog;
@@ -92,36 +85,21 @@ export class ClaimRecords {
     return records;
   }
 
-  of(ref: AppRef): AppInputs['replacedClaims'] {
+  of(ref: AppRef): Pick<AppInputs, 'claimRecord' | 'deletedClaims'> {
     const entry = this.#entries.get(stringifyAppRef(ref));
-    return entry && findReplacedClaims(entry.record, entry.deleted);
+    return entry
+      ? { claimRecord: entry.record, deletedClaims: entry.deleted }
+      : {};
   }
 
-  lossesOf(ref: AppRef): AppInputs['claimLosses'] {
-    const entry = this.#entries.get(stringifyAppRef(ref));
-    return entry && claimLossesOf(entry.record);
-  }
-
-  restoresOf(ref: AppRef): AppInputs['restores'] {
-    return this.#entries.get(stringifyAppRef(ref))?.record.restores;
-  }
-
-  /** Stores what an assessment has found about lost data. */
-  decide(ref: AppRef, losses: Record<string, ClaimLoss>): void {
-    if (Object.keys(losses).length === 0) return;
-    const entry = this.#entries.get(stringifyAppRef(ref));
-    if (!entry) return;
-    entry.record = withClaimLosses(entry.record, losses);
-    void this.#save(entry);
-  }
-
-  /** @param requeue - Called if `of` changes without another observation. */
-  observe(inputs: AppInputs, requeue: () => void): void {
-    const { ref } = inputs;
+  /**
+   * Stores what an assessment has found.
+   *
+   * @param requeue - Called if `of` changes without another assessment.
+   */
+  put(ref: AppRef, record: ClaimRecord, requeue: () => void): void {
     const key = stringifyAppRef(ref);
     const before = this.#entries.get(key);
-    const record = nextClaimRecord(before?.record, inputs);
-    if (!record) return;
     const isChanged = JSON.stringify(record) !== JSON.stringify(before?.record);
     const entry: Entry = Object.assign(before ?? { ref, deleted: [] }, {
       record,

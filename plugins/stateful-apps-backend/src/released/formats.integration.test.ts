@@ -1,4 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import { assessWithClock, nextClaimRecord } from '@stateful-apps/engine/status';
 import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { KnownApps } from '../deletedApps/KnownApps';
@@ -85,13 +86,21 @@ it.each(databases.eachSupportedId())(
     });
     const [{ record, deleted: _, ...ref }] = recording.tables.claim_records;
     const recreated = { ...loadFixture('web-two-identities'), ref };
-    records.observe(recreated, () => {});
-    expect(records.of(ref)).toEqual(
-      JSON.parse(record).claims.map(({ uid, createdAt }, index) => ({
-        uid: recreated.claims[index].uid,
-        formerUid: uid,
-        formerCreatedAt: createdAt,
-      })),
+    const { view, context } = assessWithClock(
+      { ...recreated, ...records.of(ref) },
+      0,
+    );
+    records.put(ref, nextClaimRecord(context, false)!, () => {});
+    expect(view.verdict.reason).toBe('VolumeLost');
+    expect(
+      records
+        .of(ref)
+        .claimRecord!.claims.map(it => it.spans!.map(span => span.claimUid)),
+    ).toEqual(
+      JSON.parse(record).claims.map(({ uid }, index) => [
+        uid,
+        recreated.claims[index].uid,
+      ]),
     );
     await eventually(
       async () => (await knex('claim_records').first()).record !== record,

@@ -633,11 +633,12 @@ paths:
       - { $ref: '#/components/parameters/name' }
     post:
       operationId: AcceptLoss
-      summary: Accepts the app's open data loss, and restores nothing
+      summary: Accepts the app's open data loss or answers its question, and restores nothing
       description: >-
         For users only, and not through another plugin. Requires
         stateful-apps.backup.restore and enabled repairs. It sets the annotation
-        stateful-apps.io/accepted-loss.
+        stateful-apps.io/accepted-loss or, with hasData,
+        stateful-apps.io/data-kept or stateful-apps.io/data-lost.
       requestBody:
         required: true
         content:

@@ -1,6 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  ClaimRecord,
   ObjectMetadata,
   PodFacts,
   StatefulSetFacts,
@@ -16,7 +17,7 @@ import {
   assessWithClock,
   catchUpLeftMs,
   completedSet,
-  nextClaimLosses,
+  nextClaimRecord,
 } from '@stateful-apps/engine/status';
 import { Clock } from '../lib/clock';
 import { CauseReader } from '../probe/CauseReader';
@@ -128,9 +129,7 @@ export class AppAssessor {
       memory: {
         ...this.sources.history.of(uid),
         lineage: this.sources.lineages?.of(ref),
-        replacedClaims: this.sources.claimRecords?.of(ref),
-        claimLosses: this.sources.claimRecords?.lossesOf(ref),
-        restores: this.sources.claimRecords?.restoresOf(ref),
+        ...this.sources.claimRecords?.of(ref),
         mustSurvive: this.sources.backups?.mustSurvive,
         ...watcher.tools?.of(set),
         ...this.#clocks.get(uid),
@@ -175,16 +174,11 @@ export class AppAssessor {
       ...this.sources.history.observe({ ...inputs, freshness }),
     };
     observed.lineage = this.sources.lineages?.observe(observed);
-    this.#recordClaims(app.ref, inputs);
-    observed.replacedClaims = this.sources.claimRecords?.of(app.ref);
-    observed.claimLosses = this.sources.claimRecords?.lossesOf(app.ref);
     const { revision } = this.sources.apps;
     const { context, view, replicas, overdue, outageClock, replicationClock } =
       assessWithClock(observed, revision);
-    this.sources.claimRecords?.decide(
-      app.ref,
-      nextClaimLosses(context, view.verdict.state === 'healthy'),
-    );
+    const record = nextClaimRecord(context, view.verdict.state === 'healthy');
+    if (record) this.#recordClaims(app.ref, record);
     if (outageClock || replicationClock)
       this.#clocks.set(app.uid, { outageClock, replicationClock });
     // Neither a replica that is stuck nor one that catches up causes an assessment.
@@ -216,8 +210,10 @@ export class AppAssessor {
   }
 
   /** The record keeps the callback. Inside `assess`, it would keep that method's inputs alive too. */
-  #recordClaims(ref: AppRef, inputs: AppInputs): void {
-    this.sources.claimRecords?.observe(inputs, () => this.sources.requeue(ref));
+  #recordClaims(ref: AppRef, record: ClaimRecord): void {
+    this.sources.claimRecords?.put(ref, record, () =>
+      this.sources.requeue(ref),
+    );
   }
 
   /** Passes the current pods to the prober, and speeds up probes after a change. */

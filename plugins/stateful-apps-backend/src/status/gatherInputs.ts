@@ -64,9 +64,8 @@ export interface AppSources {
     | 'emptied'
     | 'discarded'
     | 'memberRecord'
-    | 'replacedClaims'
-    | 'claimLosses'
-    | 'restores'
+    | 'claimRecord'
+    | 'deletedClaims'
     | 'mustSurvive'
     | keyof ToolInputs
     | 'recovery'
@@ -110,6 +109,7 @@ export function gatherInputs(
   );
   const clientPods = clientPodsOf(statefulSet, pods, sources);
   const formerClaims = store.formerClaimsOf(statefulSet);
+  const releaseClaims = store.releaseClaimsOf(statefulSet);
   const events = eventsOf(statefulSet, pods, claims, store);
   const now = isoTime(sources.clock);
   const knownAt = knownAsOf(sources.freshness, now, sources.answeredAt);
@@ -128,6 +128,7 @@ export function gatherInputs(
     ...(namesakes.length > 0 && { namesakes }),
     ...(rescuePods.length > 0 && { rescuePods }),
     ...(formerClaims.length > 0 && { formerClaims }),
+    ...(releaseClaims.length > 0 && { releaseClaims }),
     claims,
     persistentVolumes,
     nodes: nodesOf(pods, persistentVolumes, events, store),

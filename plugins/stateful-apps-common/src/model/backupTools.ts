@@ -178,11 +178,15 @@ export interface ToolCopy {
   /** The backup with its tool, as the subject of a sentence. */
   source: string;
   backup: Pick<ObjectFacts, 'uid' | 'namespace' | 'name'>;
-  /** Absent if it is only inferred to have each CSI PVC of its time. */
+  /** Absent for a dump, and if it is only inferred to have each CSI PVC of its time. */
   claim?: { uid: string; name: string };
-  method: VeleroResult['method'];
+  /** A `dump` has all of the app's data, and the next one can overwrite it. */
+  method: VeleroResult['method'] | 'dump';
   takenAt: string;
+  /** Absent if it is not known to expire. */
   expiresAt?: string;
+  /** What keeps the copy after a loss, as sentences with their command. */
+  urgently?: string;
 }
 
 /** What other backup tools have of an app. */

@@ -1,3 +1,4 @@
+import { ClaimOrigin } from './claimRecord';
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
 import { PatroniFacts } from './replication';
@@ -258,7 +259,7 @@ export interface PodFacts extends ObjectFacts {
   finalizers?: string[];
 }
 
-export interface ClaimFacts extends ObjectFacts {
+export interface ClaimFacts extends ObjectFacts, ClaimOrigin {
   labels: Readonly<Record<string, string>>;
   /** Only this plugin's annotations. Absent if there are none. */
   annotations?: Readonly<Record<string, string>>;
@@ -266,8 +267,6 @@ export interface ClaimFacts extends ObjectFacts {
   ownerAnnotations?: Readonly<Record<string, string>>;
   /** The annotations that a copy of the PVC gets too. Absent if there are none. */
   copiedAnnotations?: Readonly<Record<string, string>>;
-  /** Set if its volume was filled from a snapshot or another source. */
-  hasDataSource?: true;
   /** Until it is bound: the VolumeSnapshot in its namespace that fills it. */
   sourceSnapshot?: string;
   /** Absent for a file system. */
@@ -323,6 +322,8 @@ export interface PersistentVolumeFacts extends ObjectFacts {
   nodeSelectorTerms?: LabelRequirement[][];
   /** The required node affinity, of which a node must match one term. Absent if it only lists host names. */
   nodeAffinity?: NodeRequirement[][];
+  /** Set if Kubernetes chose its PVC, so that nobody reserved it. */
+  wasUnreserved?: true;
   /** The CSI driver. */
   driver?: string;
   /** Set if the driver keeps one copy on a node that no node affinity names. */

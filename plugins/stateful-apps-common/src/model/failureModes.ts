@@ -73,6 +73,8 @@ export const FAILURE_MODES = {
   VolumeResizePending:
     'The resize of a PVC finishes only when its pod is replaced.',
 
+  VolumeUnconfirmed:
+    'A replica runs on another volume, path or host, and nobody has confirmed its data.',
   NodeLost: 'A node is unreachable, and its pod may still be running.',
   Changing:
     'A change is in progress and its result is unknown: the leader is gone, or a server has not been queried since.',

@@ -15,6 +15,7 @@ export * from './hostConfirmation';
 export * from './identityStates';
 export * from './inputs';
 export * from './labels';
+export * from './claimRecord';
 export * from './leftovers';
 export * from './lineage';
 export * from './logs';

@@ -1,5 +1,6 @@
 import { BackupStatus } from './backup';
 import { ToolInputs } from './backupTools';
+import { ClaimRecord } from './claimRecord';
 import {
   ClaimFacts,
   ControllerRevisionFacts,
@@ -32,27 +33,6 @@ import {
   ProtectionSchedule,
   RestoreTrial,
 } from './protection';
-
-/** Keeps the decision about a PVC that started empty, after its evidence has expired. */
-export interface ClaimLoss {
-  /** `expected` follows from scaling, and raises no alarm. */
-  state: 'open' | 'expected' | 'ended';
-  /** As in `RecordedLoss`. */
-  earlierAcceptance?: string;
-}
-
-/** A restore of volumes. Its times are Unix seconds. */
-export interface RecordedRestore {
-  /** Tells two restores of one set apart. */
-  sequence: number;
-  at: number;
-  /** When the restored data was saved. */
-  dataAt: number;
-  /** Set if it replaced the data of all replicas, also of those that it did not restore. */
-  isWhole?: boolean;
-  /** The PVCs that it has filled or set aside. */
-  claims: string[];
-}
 
 /** The labels and annotations of a Kubernetes object. @public */
 export interface ObjectMetadata {
@@ -214,6 +194,8 @@ export interface AppInputs extends ToolInputs, SharedFacts {
   rescuePods?: readonly string[];
   /** PVCs of an earlier StatefulSet of this name, from a PVC template that this one lacks. */
   formerClaims?: readonly ClaimFacts[];
+  /** PVCs of the app's Helm release that no StatefulSet uses. */
+  releaseClaims?: readonly ClaimFacts[];
   /**
    * PVCs in the namespace that the pods or the pod template reference, or whose
    * names match the `volumeClaimTemplates`.
@@ -303,22 +285,21 @@ export interface AppInputs extends ToolInputs, SharedFacts {
     approvedAt: string;
     verifiedAt: string;
   };
-  /** Set if the newest run restored a backup of the emptied cluster. */
-  emptied?: { setUid: string; at: string };
+  /** Set if the newest run restored a backup of the emptied cluster, or one that may lack the lost data. */
+  emptied?: {
+    setUid: string;
+    at: string;
+    /** The cluster ID of the data that the backup lacks. */
+    lostClusterId?: string;
+    /** Set if the backup may have the lost data. */
+    isDoubtful?: boolean;
+  };
   /** The replicas whose data an approved operation gave up, with the time of the approval. */
   discarded?: ReadonlyArray<{ replica: string; at: string }>;
-  /** The PVCs that took the place of a PVC of an earlier StatefulSet with this name and source. */
-  replacedClaims?: ReadonlyArray<{
-    uid: string;
-    formerUid?: string;
-    formerCreatedAt?: string;
-    /** Set if the earlier PVC had another name, and so may still exist. */
-    formerName?: string;
-  }>;
-  /** What earlier assessments found about the data that each PVC lacks, by its UID. */
-  claimLosses?: Readonly<Record<string, ClaimLoss>>;
-  /** The restores that earlier assessments found. Their PVCs can be gone. */
-  restores?: readonly RecordedRestore[];
+  /** Which data the volumes held at the last assessment. */
+  claimRecord?: ClaimRecord;
+  /** The UIDs of the PVCs that this plugin deleted with an earlier app of this name. */
+  deletedClaims?: readonly string[];
   /** `statefulApps.protection.mustSurvive`. Default: `pvc` and `node`. */
   mustSurvive?: readonly LossKind[];
   /** Absent unless this plugin's backups are enabled for the app. */

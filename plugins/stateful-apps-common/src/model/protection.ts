@@ -24,6 +24,7 @@ export type ProtectionState = (typeof PROTECTION_STATES)[number];
  * The rule that gave a protection its state. The first that applies wins.
  *
  * - `DataLost`: a loss is open.
+ * - `DataUnconfirmed`: a replica may lack its data, and nobody has answered.
  * - `NoData`: no volume holds data.
  * - `Covered`: current copies cover all data, and survive every loss that they must.
  * - `ScheduleFailing`, `ToolFailing`: this plugin's schedule, or another tool's, fails.
@@ -43,6 +44,7 @@ export type ProtectionState = (typeof PROTECTION_STATES)[number];
  */
 export type ProtectionCode =
   | 'DataLost'
+  | 'DataUnconfirmed'
   | 'NoData'
   | 'Covered'
   | 'ScheduleFailing'
@@ -107,12 +109,28 @@ export interface OpenLoss {
   at: string;
   /** Set if another replica may have the data, so that the status does not report the loss: what was lost, and what to do. */
   warning?: string;
+  /** Set if an earlier loss is still open: when that happened. */
+  earlierAt?: string;
+  /** Set while only a person knows whether the data is there. */
+  question?: {
+    /** What changed, and the question. */
+    text: string;
+    /** The names of the changes, which an answer repeats. */
+    changes: string[];
+    /** Whether another replica may have the data. */
+    mayBeCopied: boolean;
+    /** The commands that answer it. */
+    yes: string;
+    no: string;
+  };
 }
 
 /** Names the loss to accept. @public */
 export interface LossAcceptance {
   /** `loss.at` of the app's view. */
   at: string;
+  /** Answers `loss.question` instead. With `false`, the loss stays open. */
+  hasData?: boolean;
 }
 
 /** When an app's backups or scheduled snapshots are taken. @public */

@@ -64,6 +64,7 @@ const REASON_TRAITS: Record<FailureMode, readonly ReasonTrait[]> = {
   VolumeFull: [],
   VolumeResizeFailed: [],
   VolumeResizePending: [],
+  VolumeUnconfirmed: ['tolerance-misleads'],
   NodeLost: [],
   Changing: ['awaits-facts'],
   ViewsDisagree: [],

@@ -41,6 +41,8 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   revision?: string;
   /** Only if this plugin took it: the image of each container of its replica. */
   images?: Record<string, string>;
+  /** Set if this plugin took it during a loss: when that loss began. */
+  lostAt?: string;
   /** Set if this plugin took it while the app was failing or stopped. */
   isOfUnhealthyApp?: true;
   /** Set if this plugin took it while the app had no replica and no pod. */
@@ -235,7 +237,7 @@ export const SNAPSHOT_KEYS = {
   installation: 'stateful-apps.io/installation',
   claimUid: 'stateful-apps.io/claim-uid',
   setSize: 'stateful-apps.io/snapshot-set-size',
-  /** The label of a restored or replaced PVC that lacks the data from before a loss. Its value is that time, in Unix seconds. */
+  /** The label of a restored or replaced PVC, or the annotation of a snapshot, that lacks the data from before a loss. Its value is that time, in Unix seconds. */
   lostAt: 'stateful-apps.io/data-lost-at',
   /** The label of each PVC that a restore has filled or set aside. Its value is a `RestoreMark`. */
   restore: 'stateful-apps.io/last-restore',

@@ -74,6 +74,8 @@ export interface ClaimView {
  * @public
  */
 export interface VolumeView {
+  /** Set if it lacks the replica's earlier data, or may. */
+  earlierData?: 'lost' | 'unconfirmed';
   /** Name of the pod's volume; for a path without a volume, that path. */
   name: string;
   mountPath?: string;

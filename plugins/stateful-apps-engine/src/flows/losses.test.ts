@@ -5,8 +5,7 @@ import { planRepair } from '../operations/plan/planRepair';
 import { overviewOf } from '../recommendations/advise';
 import { assessApp } from '../status/assessApp';
 import { createContext } from '../status/createContext';
-import { nextClaimLosses } from '../status/losses/findLosses';
-import { claimLossesOf, nextClaimRecord } from '../status/volumes/claimRecord';
+import { nextClaimRecord } from '../status/losses/findLosses';
 
 const SAVED = '2026-11-21T00:00:00Z';
 const LOST = '2026-11-22T00:00:00Z';
@@ -30,7 +29,7 @@ function emptied(options = {}, create: any = chartApp): any {
 const viewOf = app => ({ ...assessApp(app, 1), ...overviewOf(app) });
 
 function remember(app, isHealthy = false) {
-  app.claimLosses = nextClaimLosses(createContext(app), isHealthy);
+  app.claimRecord = nextClaimRecord(createContext(app), isHealthy);
 }
 
 it('requires action, offers the last set from before, and is not Protected', () => {
@@ -182,9 +181,7 @@ it('raises no alarm for a scale-up whose name has old snapshots', () => {
   });
   app.statefulSet.creationTimestamp = '2026-01-01T00:00:00Z';
   const small = { ...app, claims: app.claims.slice(0, 1) };
-  app.claimLosses = claimLossesOf(
-    nextClaimRecord(nextClaimRecord(undefined, small), app)!,
-  );
+  app.claimRecord = nextClaimRecord(createContext(small), true);
   expect(viewOf(app).loss).toBeUndefined();
 });
 
@@ -195,7 +192,7 @@ it.each([
   'at 0 replicas without its PVC, under whenScaled: %s, is %s',
   (whenScaled, reason) => {
     const app = emptied();
-    Object.assign(app, { claims: [], pods: [] });
+    Object.assign(app, { claims: [], pods: [], persistentVolumes: [] });
     app.statefulSet.replicas = 0;
     app.statefulSet.claimRetention = { whenScaled, whenDeleted: 'Retain' };
     expect(viewOf(app).verdict.reason).toBe(reason);

@@ -267,9 +267,11 @@ describe('an emptied majority', () => {
   it('excuses no emptied PVC', () => {
     const app = lost();
     app.see(120);
-    app.inputs.replacedClaims = app.inputs.claims.filter(
-      it => !it.name.endsWith('-0'),
-    );
+    const { uid: setUid } = app.inputs.statefulSet;
+    const claims = app.inputs.claims
+      .filter(it => !it.name.endsWith('-0'))
+      .map(({ name }) => ({ name, uid: 'earlier', setUid }));
+    app.inputs.claimRecord = { setUid, source: '', claims };
     expect(findLosses(createContext(app.inputs))).toHaveLength(2);
   });
 

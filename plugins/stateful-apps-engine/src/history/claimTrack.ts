@@ -1,6 +1,6 @@
 import { AppView, ClaimFacts, parseAsideClaim } from '../common';
 import { evidence } from '../status/evidence';
-import { isClaimOf } from '../status/volumes/claimRecord';
+import { isClaimOf } from '../status/volumes/lostData';
 import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 
 function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {
@@ -19,9 +19,7 @@ function describePhase(
   from: string | undefined,
 ): Pick<EntryDraft, 'reason' | 'sentence'> | undefined {
   const isOther = from !== undefined && !from.startsWith(`${uid} `);
-  const recreated = isOther
-    ? ' It was recreated, and does not have the data of the previous PVC.'
-    : '';
+  const recreated = isOther ? ' It was recreated.' : '';
   if (phase === 'Bound') {
     const sentence = `PVC ${name} is bound to volume ${volumeName}.${recreated}`;
     return { reason: 'ClaimBound', sentence };

@@ -24,7 +24,8 @@ const FILLING = 'healthy VolumeFilling';
 export const statusAlert: AlertRule = ({ view, wasKnown, delayMs }, told) => {
   const { state, reason } = view.verdict;
   const value = `${state} ${reason}`;
-  if (state === 'healing') return undefined;
+  // `lossAlert` asks the question.
+  if (state === 'healing' || reason === 'VolumeUnconfirmed') return undefined;
   if (state === 'healthy' && value !== FILLING)
     return told && (told !== FILLING || hasSpace(view))
       ? { delayMs, notice: noticeOf(view, value) }
@@ -84,21 +85,48 @@ function noticeOf({ ref, verdict }: AppView, value: string): Notice {
   };
 }
 
-/** A loss that the status does not report, because another replica may have the data. */
+/** What the status's alert does not tell of a loss. */
+function describeLoss(
+  { ref, loss, verdict }: AppView,
+  delayMs: number,
+): Notice | undefined {
+  const name = formatAppName(ref);
+  const { at = '', earlierAt = '', warning, question } = loss ?? {};
+  if (question)
+    return {
+      title: `${name} may have lost its data`,
+      description: `${question.text} Answer on the app's tab.`,
+      severity: question.mayBeCopied ? 'normal' : 'high',
+    };
+  if (warning)
+    return {
+      title: `${name} lost a volume`,
+      description: warning,
+      severity: 'normal',
+    };
+  // Losses within the delay share the status's alert.
+  return Date.parse(at) - Date.parse(earlierAt) > delayMs
+    ? {
+        title: `${name} lost data again`,
+        description:
+          `${verdict.sentence} ${verdict.next?.sentence ?? ''}`.trim(),
+        severity: 'high',
+      }
+    : undefined;
+}
+
+/** A question, a loss that another replica may cover, or a loss while another is open. */
 export const lossAlert: AlertRule = ({ view, delayMs }, told) => {
   const { ref, loss, verdict } = view;
   const name = formatAppName(ref);
-  if (loss?.warning)
+  const notice = loss && describeLoss(view, delayMs);
+  if (loss && notice)
     return {
       // Restoring the newest of several losses leaves an earlier one, which is no news.
       told: told && told > loss.at ? told : loss.at,
       delayMs,
       existedAt: Date.parse(loss.at),
-      notice: {
-        title: `${name} lost a volume`,
-        description: loss.warning,
-        severity: 'normal',
-      },
+      notice,
     };
   if (!told || loss || verdict.state !== 'healthy') return undefined;
   return {
@@ -106,7 +134,7 @@ export const lossAlert: AlertRule = ({ view, delayMs }, told) => {
     notice: {
       title: `The lost volume of ${name} is no longer reported`,
       description:
-        'It was restored, its loss was accepted, or its replica was removed.',
+        'Its data was restored or confirmed, its loss was accepted, or its replica was removed.',
       severity: 'low',
     },
   };

@@ -44,7 +44,11 @@ type Answer = Pick<Gap, 'code' | 'reason'> & Pick<Copy, 'isStated'>;
 export const judgeCopies = memoize(
   (context: AssessContext): Answer | undefined => {
     const { copies, volumes } = currentCopies(context);
-    if (!volumes?.every(({ name }) => copies.some(it => covers(it, name))))
+    if (
+      !volumes?.every(({ name }) =>
+        copies.some(it => covers(it, name) && !it.isEarlier),
+      )
+    )
       return undefined;
     /** The flaw of a PVC's copies, if none of them is free of it. */
     const flawOf = (key: 'whyUnusable' | 'doubt') =>

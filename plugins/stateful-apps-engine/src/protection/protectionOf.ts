@@ -1,7 +1,6 @@
 import { appUidOf, memoize, Protection, RestoreTrial } from '../common';
 import { AssessContext } from '../status/context';
 import { findLosses } from '../status/losses/findLosses';
-import { hasLostData } from '../status/losses/openLoss';
 import { toolCopiesOfLosses } from '../status/losses/toolCopies';
 import { usableSnapshots, whyNeverRestored } from '../status/volumes/snapshots';
 import { currentCopies } from './currentCopies';
@@ -59,11 +58,18 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
     context.set.namespace ?? '',
     toolCopiesOfLosses(context, findLosses(context)),
   );
-  const [newestAt] = [...reports, ...restores]
+  const judged = judge(context);
+  const lacksData = ['DataLost', 'DataUnconfirmed'].includes(judged.code);
+  const ofLosses = findLosses(context).map(it => it.snapshot ?? {});
+  // A copy of the empty volume is not the app's newest.
+  const dated: Array<{ takenAt?: string | Array<string | undefined> }> =
+    lacksData && context.set.app.kind !== 'consul' && ofLosses.length > 0
+      ? ofLosses
+      : reports;
+  const [newestAt] = [...dated, ...restores]
     .flatMap(it => it.takenAt ?? [])
     .flatMap(it => (it && !isInFuture(it, context.now) ? it : []))
     .sort((a, b) => Date.parse(b) - Date.parse(a));
-  const judged = judge(context);
   const schedule =
     judged.code === 'NoData' && !isScheduled(context)
       ? undefined
@@ -82,7 +88,7 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
     ...(schedule && { schedule }),
     ...(!isOwn && isSchedulable(context, judged) && { isSchedulable: true }),
     ...(lastRestore && { lastRestore }),
-    ...(survives && !hasLostData(context) && { survives, volumes }),
+    ...(survives && !lacksData && { survives, volumes }),
     ...(tools.length > 0 && { tools }),
     ...(restores.length > 0 && { restores }),
   };

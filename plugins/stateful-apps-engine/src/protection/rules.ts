@@ -1,7 +1,7 @@
 import { Protection, ProtectionCode, ProtectionState } from '../common';
 import { AssessContext } from '../status/context';
 import { isLive } from '../status/contextQueries';
-import { hasLostData } from '../status/losses/openLoss';
+import { hasLostData, openLossOf } from '../status/losses/openLoss';
 import { appData } from './evidence/appData';
 import { whyNotOnClaims } from './evidence/doubts';
 import { Report } from './evidence/Source';
@@ -42,6 +42,12 @@ const dataLost: Finder = context =>
       }
     : undefined;
 
+const dataUnconfirmed: Finder = context =>
+  openLossOf(context)?.question && {
+    reason:
+      'The app may lack its data, so later copies may lack it too. Confirm whether the data is there.',
+  };
+
 const noData: Finder = context => {
   const { claims, offClaims, isInMemory } = appData(context);
   // Only its PVCs show whether an app without replicas has data.
@@ -77,6 +83,7 @@ const declared: Finder = context => {
 /** The first rule that applies decides. One of the last two, or a rule on this plugin's schedule, always does. */
 const RULES: ReadonlyArray<[ProtectionCode, ProtectionState, Finder]> = [
   ['DataLost', 'failing', dataLost],
+  ['DataUnconfirmed', 'unknown', dataUnconfirmed],
   ['NoData', 'no-data', noData],
   ['Covered', 'protected', inCopies],
   ['ScheduleFailing', 'failing', inGaps],

@@ -14,6 +14,7 @@ import { nextDowntime, OverdueOutage } from './checks/app/downtime';
 import { AppCase } from './checks/AppCheck';
 import { assessIdentity } from './checks/assessIdentity';
 import { assessVerdict } from './checks/assessVerdict';
+import { markLostVolumes } from './checks/identity/checkData';
 import { IdentityCase, IdentityVerdict } from './checks/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
 import { knownCertificate } from './consul/certificates';
@@ -170,7 +171,7 @@ export function assessWithClock(
       name,
       role,
       dns: dnsView(context, slot),
-      volumes: volumeViews(context, slot),
+      volumes: markLostVolumes(context, slot, volumeViews(context, slot)),
     };
     const place = placeView(context, pod);
     const waitsFor = rollout.waitsFor.get(ordinal);

@@ -140,6 +140,8 @@ describe('failure modes', () => {
       'MajorityEmptied',
       // In losses.test.ts.
       'VolumeLost',
+      // In lineage.test.ts.
+      'VolumeUnconfirmed',
       // In patroni.test.ts.
       'NoPrimary',
       'ReplicaNotFollowing',

@@ -12,7 +12,9 @@ export { completedSet } from './createContext';
 export { nextHistory } from './history/history';
 export * from './history/knownAsOf';
 export { isReady, isReturning } from './identityState';
-export { nextClaimLosses } from './losses/findLosses';
+export { isRecordExpired } from './losses/claimRecord';
+export { nextClaimRecord } from './losses/findLosses';
+export { answerAnnotation } from './losses/settleLoss';
 export { findToolCopies } from './losses/toolCopies';
 export * from './needsNormalEvents';
 export { takesPods } from './placement/placement';
@@ -26,14 +28,6 @@ export { describeStopping } from './rollout/describeStopping';
 export { markedSource } from './source/findSource';
 export { THRESHOLDS } from './thresholds';
 export { replacementView } from './views/identityViews';
-export {
-  claimLossesOf,
-  type ClaimRecord,
-  findReplacedClaims,
-  isRecordExpired,
-  nextClaimRecord,
-  withClaimLosses,
-} from './volumes/claimRecord';
 export { hasDataOnClaim } from './volumes/dataLocation';
 export * from './volumes/deletedSets';
 export * from './volumes/remoteSnapshots';

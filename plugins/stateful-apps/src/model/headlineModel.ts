@@ -22,9 +22,11 @@ export interface HeadlineModel {
   evidence: ReturnType<typeof evidenceRows>;
 }
 
-/** The command that gives up lost data. It stays behind its own button, below the restore. */
+/** The command that gives up lost data, or confirms it. It stays behind its own button, below the restore. */
 export function acceptLossCommand({ verdict }: AppView): string | undefined {
-  return verdict.reason === 'RecreatedEmpty' || verdict.reason === 'VolumeLost'
+  return ['RecreatedEmpty', 'VolumeLost', 'VolumeUnconfirmed'].includes(
+    verdict.reason,
+  )
     ? verdict.next?.command
     : undefined;
 }

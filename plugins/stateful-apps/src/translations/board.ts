@@ -105,6 +105,10 @@ export const boardMessages = {
     diesWithPod: 'lost if the pod is deleted',
     diesWithContainer: 'lost if the container restarts',
     notData: 'holds no data',
+    earlierData: {
+      lost: 'Earlier data lost',
+      unconfirmed: 'Data not confirmed',
+    },
     scratch: 'scratch space',
     assumed: '{{survival}} (assumed)',
     maybeData: 'may hold data, {{survival}}',

@@ -8,6 +8,11 @@ export const diagnosisMessages = {
   finish: 'Finish the change',
   retry: 'Try again',
   openRun: 'Open the operation',
+  answer: {
+    yes: 'Yes, the data is there',
+    no: 'No, the data is missing',
+    commands: 'Answer with kubectl',
+  },
   acceptLoss: 'Accept the loss',
   acceptLossWarning:
     'The lost data stays lost, and is no longer reported. Retention can then delete the copies from before the loss.',

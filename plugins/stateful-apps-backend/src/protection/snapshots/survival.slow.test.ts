@@ -211,7 +211,6 @@ class ToolWorld {
   /** Each copy of a PVC, by its UID. A dump has no Backup. */
   copies: Array<{ uid: string; at: number; backup?: string }> = [];
   lostUid?: string;
-  replacedClaims: Array<{ uid: string; formerUid: string }> = [];
   #backups: string[] = [];
   #count = 0;
   #job = {};
@@ -231,8 +230,6 @@ class ToolWorld {
     } else if (event === 'lose PVC' && !this.lostUid) {
       this.lostUid = this.uidOf(CLAIMS[0]);
       rig.app.replaceClaim(CLAIMS[0]);
-      const uid = this.uidOf(CLAIMS[0]);
-      this.replacedClaims = [{ uid, formerUid: this.lostUid }];
     } else if (!['wait', 'lose PVC'].includes(event)) this.#backUp(event);
   }
 
@@ -296,11 +293,12 @@ it('promises only what Velero and a CronJob have saved, and raises no false alar
     const world = new ToolWorld(rig);
     rig.schedule();
     try {
+      await rig.view();
       for (const { event, hours } of events) {
         world.play(event);
         rig.now += hours * HOUR;
-        const { replacedClaims, lostUid } = world;
-        const protection = await rig.protection({ replacedClaims });
+        const { lostUid } = world;
+        const protection = await rig.protection();
         const { state, volumes = [], restores = [] } = protection;
         const promised = CLAIMS.filter(
           name =>
@@ -310,7 +308,9 @@ it('promises only what Velero and a CronJob have saved, and raises no false alar
         for (const it of volumes) seen.add(it.pvc.source?.split(' ')[0]);
         seen.add(restores[0] && 'restore');
         const isFresh = ['copy', 'move', 'dump'].includes(event) && hours < 28;
-        const newest = world.copiesOf(lostUid, 72).find(it => it.backup);
+        const newest = world
+          .copiesOf(lostUid, Infinity)
+          .find(it => !it.backup || rig.now - it.at < 72 * HOUR);
         expect({
           unfounded: promised.filter(
             name => world.copiesOf(world.uidOf(name), 28).length === 0,
@@ -322,7 +322,7 @@ it('promises only what Velero and a CronJob have saved, and raises no false alar
           unfounded: [],
           hidesLoss: false,
           isFalseAlarm: false,
-          restore: newest?.backup,
+          restore: newest && (newest.backup ?? 'dump'),
         });
       }
     } finally {

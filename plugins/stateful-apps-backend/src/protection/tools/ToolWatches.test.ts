@@ -301,23 +301,16 @@ it('alerts about a failing tool beside a working one, and about its recovery', a
 });
 
 it('counts the Backup that it offers after a loss as the newest copy', async () => {
-  const replacedClaims = CLAIMS.map(name => ({
-    formerUid: rig.app.claim(name)!.uid,
-  }));
   copied();
+  await rig.view();
   for (const name of CLAIMS) rig.app.replaceClaim(name);
   rig.now += HOUR;
-  const { protection } = await rig.view({
-    replacedClaims: replacedClaims.map((it, at) => ({
-      ...it,
-      uid: rig.app.claim(CLAIMS[at])!.uid,
-    })),
-  });
+  const { protection } = await rig.view();
   expect(protection!.newestAt).toBe(protection!.restores![0].takenAt);
 });
 
 it('names the newest Backup of the lost data, and none of its successor', async () => {
-  const { uid: formerUid } = rig.app.claim(CLAIMS[0])!;
+  await rig.view();
   rig.backup('b0', 26);
   rig.copy('b0');
   copied();
@@ -325,9 +318,7 @@ it('names the newest Backup of the lost data, and none of its successor', async 
   rig.now += HOUR;
   rig.backup('b2', 0);
   rig.copy('b2');
-  const { verdict, protection } = await rig.view({
-    replacedClaims: [{ uid: rig.app.claim(CLAIMS[0])!.uid, formerUid }],
-  });
+  const { verdict, protection } = await rig.view();
   expect(verdict.sentence).toContain('backup b1 has the data of www-web-0');
   expect(protection!.state).not.toBe('protected');
   expect(protection!.restores).toMatchObject([

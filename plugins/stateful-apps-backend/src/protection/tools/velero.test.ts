@@ -105,12 +105,10 @@ describe('a Backup with CSI snapshots', () => {
   ])('%s after a loss, with steps', async (words, backUp) => {
     await backUp();
     await rig.view();
-    const { uid: formerUid } = rig.app.claim(CLAIMS[0])!;
     rig.now += HOUR;
     rig.app.replaceClaim(CLAIMS[0]);
     rig.onDriver('ebs.csi.aws.com');
-    const { uid } = rig.app.claim(CLAIMS[0])!;
-    const view = await rig.view({ replacedClaims: [{ uid, formerUid }] });
+    const view = await rig.view();
     expect(view.verdict.sentence).toContain(`b1 ${words} of www-web-0`);
     expect(view.protection!.restores![0].steps[0].command).toContain(
       'volumesnapshots',
@@ -254,3 +252,51 @@ it.each([
     await expectState(state, reason);
   },
 );
+
+describe('after a loss', () => {
+  const offered = async () => (await rig.view()).verdict.sentence;
+  function backUp(name: string) {
+    rig.now += HOUR;
+    rig.backup(name, 0);
+    rig.copy(name);
+  }
+  async function lose() {
+    await rig.view();
+    rig.now += HOUR;
+    rig.app.replaceClaim(CLAIMS[0]);
+    await rig.view();
+  }
+
+  it('offers no Backup of the empty volume, if that is lost too', async () => {
+    backUp('data');
+    await lose();
+    backUp('empty');
+    await lose();
+    expect(await offered()).toContain('backup data has the data');
+  });
+
+  it("prefers the PVC's own Backup to a newer one of its name, which is only probable", async () => {
+    const claim = rig.app.claim(CLAIMS[0])!;
+    const { uid } = claim;
+    backUp('own');
+    claim.uid = 'in-staging';
+    backUp('staging');
+    claim.uid = uid;
+    await lose();
+    expect(await offered()).toContain('backup own has the data');
+    rig.gateway.remove('backups', 'own');
+    expect(await offered()).toContain('backup staging probably has the data');
+  });
+
+  it("names the last dump from before, also after the CronJob's next run", async () => {
+    const lastSuccessfulTime = rig.ago(0);
+    rig.cronJob({ lastSuccessfulTime });
+    await lose();
+    rig.now += HOUR;
+    rig.cronJob({ lastSuccessfulTime: rig.ago(0) });
+    const { verdict, protection } = await rig.view();
+    expect(verdict.sentence).toContain(`www-web-0 from ${lastSuccessfulTime}`);
+    expect(verdict.next!.sentence).toContain('patch cronjob dump');
+    expect(protection!.newestAt).toBe(lastSuccessfulTime);
+  });
+});

@@ -911,10 +911,12 @@ paths:
       - $ref: "#/components/parameters/name"
     post:
       operationId: AcceptLoss
-      summary: Accepts the app's open data loss, and restores nothing
+      summary: Accepts the app's open data loss or answers its question, and restores
+        nothing
       description: For users only, and not through another plugin. Requires
         stateful-apps.backup.restore and enabled repairs. It sets the annotation
-        stateful-apps.io/accepted-loss.
+        stateful-apps.io/accepted-loss or, with hasData,
+        stateful-apps.io/data-kept or stateful-apps.io/data-lost.
       requestBody:
         required: true
         content:
@@ -1954,6 +1956,7 @@ components:
       enum:
         - ManagedBySource
         - VolumeLost
+        - ClaimLeftBehind
         - CertificateExpires
         - RecoveryBlocked
         - NoPersistence
@@ -2303,6 +2306,9 @@ components:
 
         - `DataLost`: a loss is open.
 
+        - `DataUnconfirmed`: a replica may lack its data, and nobody has
+        answered.
+
         - `NoData`: no volume holds data.
 
         - `Covered`: current copies cover all data, and survive every loss that
@@ -2336,6 +2342,7 @@ components:
       type: string
       enum:
         - DataLost
+        - DataUnconfirmed
         - NoData
         - Covered
         - ScheduleFailing
@@ -4185,6 +4192,12 @@ components:
         survival.
       type: object
       properties:
+        earlierData:
+          description: Set if it lacks the replica's earlier data, or may.
+          type: string
+          enum:
+            - lost
+            - unconfirmed
         name:
           description: Name of the pod's volume; for a path without a volume, that path.
           type: string
@@ -4616,6 +4629,36 @@ components:
           description: "Set if another replica may have the data, so that the status does
             not report the loss: what was lost, and what to do."
           type: string
+        earlierAt:
+          description: "Set if an earlier loss is still open: when that happened."
+          $ref: "#/components/schemas/Instant"
+        question:
+          description: Set while only a person knows whether the data is there.
+          type: object
+          properties:
+            text:
+              description: What changed, and the question.
+              type: string
+            changes:
+              description: The names of the changes, which an answer repeats.
+              type: array
+              items:
+                type: string
+            mayBeCopied:
+              description: Whether another replica may have the data.
+              type: boolean
+            "yes":
+              description: The commands that answer it.
+              type: string
+            "no":
+              type: string
+          required:
+            - text
+            - changes
+            - mayBeCopied
+            - "yes"
+            - "no"
+          additionalProperties: false
       required:
         - at
       additionalProperties: false
@@ -6322,10 +6365,6 @@ components:
           description: "With `restore-sent`: the highest Raft index that the cluster was
             known to have committed."
           type: integer
-        emptiedId:
-          description: "With `restore-sent`: the ID of the emptied cluster, if the app has
-            lost its data."
-          type: string
         incoming:
           description: The volume that `restore-volumes` gives a PVC, and its reclaim
             policy before the restore.
@@ -6614,6 +6653,9 @@ components:
         at:
           description: "`loss.at` of the app's view."
           $ref: "#/components/schemas/Instant"
+        hasData:
+          description: Answers `loss.question` instead. With `false`, the loss stays open.
+          type: boolean
       required:
         - at
       additionalProperties: false
@@ -6773,6 +6815,10 @@ components:
               type: array
               items:
                 type: string
+            clusterId:
+              description: The snapshot's cluster ID, which names its data. Absent without a
+                service mesh CA, and in backups from 0.11.0 and earlier.
+              type: string
           required:
             - index
             - term
@@ -6823,6 +6869,10 @@ components:
             does not count as the last backup, and restoring it brings the loss
             back.
           type: boolean
+        lostClusterId:
+          description: "With `isDuringLoss`: the cluster ID of the lost data, if it had
+            one."
+          type: string
         isOfUnhealthyApp:
           description: Set if the app required action when it was taken. Retention keeps
             the newest backup without it.

@@ -399,7 +399,7 @@ export interface components {
         RaftMark: Record<string, unknown>;
         PlannedBackup: Record<string, unknown>;
         ProtectionState: "failing" | "unprotected" | "local" | "unknown" | "protected" | "no-data";
-        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "VolumeLost" | "ClaimLeftBehind" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AppListView: {
             items: components["schemas"]["AppSummary"][];
             total: components["schemas"]["Count"];
@@ -475,7 +475,7 @@ export interface components {
             isPending?: boolean;
             isSchedulable?: boolean;
         };
-        ProtectionCode: "DataLost" | "NoData" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
+        ProtectionCode: "DataLost" | "DataUnconfirmed" | "NoData" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
         ProtectionSchedule: {
             text: string;
             intervalSeconds: components["schemas"]["Count"];
@@ -928,6 +928,7 @@ export interface components {
             why?: string;
         };
         VolumeView: {
+            earlierData?: "lost" | "unconfirmed";
             name: string;
             mountPath?: string;
             source: string;
@@ -1040,6 +1041,14 @@ export interface components {
         OpenLoss: {
             at: components["schemas"]["Instant"];
             warning?: string;
+            earlierAt?: components["schemas"]["Instant"];
+            question?: {
+                text: string;
+                changes: string[];
+                mayBeCopied: boolean;
+                yes: string;
+                no: string;
+            };
         };
         SnapshotsView: {
             items: components["schemas"]["SnapshotView"][];
@@ -1425,7 +1434,6 @@ export interface components {
             version?: string;
             backup?: string;
             index?: number;
-            emptiedId?: string;
             incoming?: {
                 claim: string;
                 volume: string;
@@ -1490,6 +1498,7 @@ export interface components {
         };
         LossAcceptance: {
             at: components["schemas"]["Instant"];
+            hasData?: boolean;
         };
         BackupsView: {
             items: components["schemas"]["BackupView"][];
@@ -1536,6 +1545,7 @@ export interface components {
                 datacenter?: string;
                 acl?: boolean;
                 nodeIds?: string[];
+                clusterId?: string;
             };
             snapshot: {
                 bytes: components["schemas"]["Count"];
@@ -1550,6 +1560,7 @@ export interface components {
             counts?: components["schemas"]["SnapshotCounts"];
             afterLossAt?: components["schemas"]["Instant"];
             isDuringLoss?: boolean;
+            lostClusterId?: string;
             isOfUnhealthyApp?: boolean;
             beforeDrop?: {
                 id: string;

@@ -7,7 +7,7 @@ import {
 import { projectTerm } from '../nodeTerms';
 import { isNetworkDisk, projectSingleCopy } from '../storageDrivers';
 import { projectMeta, projectSelector } from './metadata';
-import { projectBytes } from './storage';
+import { BOUND_BY_CONTROLLER, projectBytes } from './storage';
 
 /**
  * Node labels that identify one host. Local volume drivers add their own, such
@@ -133,6 +133,8 @@ export function projectPersistentVolume(
   if (reclaimPolicy) facts.reclaimPolicy = reclaimPolicy;
   const claim = projectClaimRef(spec?.claimRef);
   if (claim) facts.claim = claim;
+  if (asRecord(meta.metadata.annotations)?.[BOUND_BY_CONTROLLER])
+    facts.wasUnreserved = true;
   const { nodes, zones, terms, affinity } = projectVolumeAffinity(spec);
   if (nodes) facts.pinnedToNodes = nodes;
   else if (!terms)

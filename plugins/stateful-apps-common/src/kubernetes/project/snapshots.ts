@@ -31,6 +31,13 @@ function projectImages(text: unknown): Pick<VolumeSnapshotFacts, 'images'> {
     : {};
 }
 
+/** Reads the value of `stateful-apps.io/data-lost-at`. @internal */
+export function parseLostAt(seconds: unknown): string | undefined {
+  return /^\d{1,10}$/.test(String(seconds))
+    ? wholeSeconds(new Date(Number(seconds) * 1000).toISOString())
+    : undefined;
+}
+
 /** Reads the value of `stateful-apps.io/copy-location`. */
 export function projectLocation(
   value: unknown,
@@ -102,6 +109,7 @@ export function projectVolumeSnapshot(
     'snapscheduler.backube/when',
     'velero.io/backup-name',
   ].map(key => asName(asRecord(meta.metadata.labels)?.[key], 63));
+  const lostAt = parseLostAt(annotations?.[SNAPSHOT_KEYS.lostAt]);
   const contentName = asName(status?.boundVolumeSnapshotContentName, 253);
   const source = asRecord(spec?.source);
   const facts: VolumeSnapshotFacts = {
@@ -121,6 +129,7 @@ export function projectVolumeSnapshot(
     ...(annotations?.[SNAPSHOT_KEYS.unhealthy] === 'true' && {
       isOfUnhealthyApp: true,
     }),
+    ...(lostAt && { lostAt }),
     ...projectImages(annotations?.[SNAPSHOT_KEYS.images]),
     savedClaim: projectSavedClaim(annotations?.[SNAPSHOT_KEYS.claim]),
     ...projectAuto(annotations),

@@ -9,6 +9,7 @@ import {
 import { isCopyable } from '../../lib/metadataKeys';
 import {
   ClaimFacts,
+  ClaimOrigin,
   ClaimResizeFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
@@ -76,6 +77,27 @@ export function projectCopiedAnnotations(
   return Object.keys(annotations).length > 0 ? annotations : undefined;
 }
 
+/** Kubernetes sets this annotation on the side of a binding that it has chosen itself. */
+export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
+
+function projectOrigin(
+  spec: Record<string, unknown> | undefined,
+  raw: unknown,
+): ClaimOrigin {
+  const annotations = asRecord(raw) ?? {};
+  const filledFrom = projectSourceSnapshot(spec);
+  const isGiven = BOUND_BY_CONTROLLER in annotations;
+  const isBound = 'pv.kubernetes.io/bind-completed' in annotations;
+  return {
+    ...(Boolean(spec?.dataSourceRef ?? spec?.dataSource) && {
+      hasDataSource: true,
+    }),
+    ...(filledFrom && { filledFrom }),
+    ...(isGiven && { wasGivenVolume: true }),
+    ...(isBound && !isGiven && { choseVolume: true }),
+  };
+}
+
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
 /** The VolumeSnapshot in its own namespace that a PVC or its template is filled from. */
@@ -115,9 +137,9 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   if (Object.keys(ofOwner).length > 0) facts.ownerAnnotations = ofOwner;
   const copied = projectCopiedAnnotations(meta.metadata.annotations);
   if (copied) facts.copiedAnnotations = copied;
-  if (spec?.dataSourceRef ?? spec?.dataSource) facts.hasDataSource = true;
-  const source = facts.phase !== 'Bound' && projectSourceSnapshot(spec);
-  if (source) facts.sourceSnapshot = source;
+  Object.assign(facts, projectOrigin(spec, meta.metadata.annotations));
+  if (facts.phase !== 'Bound' && facts.filledFrom)
+    facts.sourceSnapshot = facts.filledFrom;
   if (spec?.volumeMode === 'Block') facts.volumeMode = 'Block';
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;

@@ -9,12 +9,7 @@ import { overviewOf } from '../../recommendations/advise';
 import { assessApp } from '../../status/assessApp';
 import { createContext } from '../../status/createContext';
 import { nextHistory } from '../../status/history/history';
-import { nextClaimLosses } from '../../status/losses/findLosses';
-import {
-  claimLossesOf,
-  nextClaimRecord,
-  withClaimLosses,
-} from '../../status/volumes/claimRecord';
+import { nextClaimRecord } from '../../status/losses/findLosses';
 import { planRepair } from '../plan/planRepair';
 import { withSnapshots } from './withSnapshots';
 
@@ -30,6 +25,8 @@ export type Data = readonly number[];
  */
 export class RestoredApp {
   replicas = 0;
+  /** What the watches show instead of the truth. */
+  fault?: (model: AppInputs) => Partial<AppInputs>;
   /** The data of each PVC and each snapshot, by name. */
   readonly data = new Map<string, Data>();
   readonly #model: any;
@@ -80,8 +77,8 @@ export class RestoredApp {
       })),
       snapshots: { ...snapshots, items: this.#snapshots },
       autoscalers: [],
-      restores: this.#record?.restores,
-      claimLosses: this.#record && claimLossesOf(this.#record),
+      claimRecord: this.#record,
+      ...this.fault?.(this.#model),
     };
   }
 
@@ -138,6 +135,23 @@ export class RestoredApp {
   acceptLoss(): void {
     const { at } = this.view().loss ?? {};
     if (at) this.#model.statefulSet.annotations[ANNOTATION_ACCEPTED_LOSS] = at;
+    this.#observe();
+  }
+
+  annotate(key: string, value: string): void {
+    this.#model.statefulSet.annotations[key] = value;
+    this.#observe();
+  }
+
+  /** Gives a replica a PVC that another tool has filled. */
+  replace(name: string, data: Data, fields: object): void {
+    this.#remove(name);
+    this.#add(name, data, fields);
+    this.#start();
+  }
+
+  /** Lets the backend see the app once more. */
+  wait(): void {
     this.#observe();
   }
 
@@ -231,9 +245,9 @@ export class RestoredApp {
       incarnations,
       history: [...this.#memory.history, ...changes],
     };
-    this.#record = nextClaimRecord(this.#record, this.inputs());
-    const losses = nextClaimLosses(createContext(this.inputs()), true);
-    this.#record &&= withClaimLosses(this.#record, losses);
+    const record = nextClaimRecord(createContext(this.inputs()), true);
+    // Each step is a restart: only what is stored lasts.
+    this.#record = record && JSON.parse(JSON.stringify(record));
     this.#now += 3_600_000;
   }
 }

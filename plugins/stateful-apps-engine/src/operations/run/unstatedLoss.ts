@@ -24,8 +24,11 @@ export function findUnstatedLoss(
       : undefined;
   }
   const emptied = findLosses(context).filter(
-    ({ claim, at, ordinal }) =>
-      claim && isSince(at) && ordinal < (plan.nextOrdinal ?? Infinity),
+    ({ isGone, question, at, ordinal }) =>
+      !isGone &&
+      !question &&
+      isSince(at) &&
+      ordinal < (plan.nextOrdinal ?? Infinity),
   );
   return emptied.length > 0
     ? `All steps have run, but ${describeClaims(

@@ -18,6 +18,8 @@ export interface Copy extends SnapshotStorage {
   isWhole?: true;
   /** Set if only the owner's word shows what it holds. */
   isStated?: true;
+  /** Set if it has the data, but is not the schedule's last copy, so that it protects nothing. */
+  isEarlier?: true;
   /** What took it, as the subject of a sentence. */
   source: string;
   /** The reason for Protected, if no other source contributes. */

@@ -6,6 +6,7 @@ import {
   CronJobInputs,
   PersistentVolumeFacts,
   shellCommand,
+  ToolCopy,
 } from '../../common';
 import { AssessContext } from '../../status/context';
 import { isLive } from '../../status/contextQueries';
@@ -160,6 +161,12 @@ function judgeJob(
   };
 }
 
+const OVERWRITES =
+  "The CronJob's next run saves the app without the lost data, and can overwrite that dump.";
+
+const suspendCommand = ({ namespace, name }: ToolCopy['backup']) =>
+  shellCommand`kubectl -n ${namespace} patch cronjob ${name} -p ${'spec: {suspend: true}'}`;
+
 /** The CronJob that the app's annotation names. Its exit code is the only evidence. */
 export const cronJob: Source = {
   reports(context) {
@@ -181,5 +188,31 @@ export const cronJob: Source = {
         changesAt: timing && latenessOf(timing, context.now).until,
       },
     ];
+  },
+  restore: {
+    tool: 'cronjob',
+    copies({ cronJob: { job } = {} }) {
+      if (!job?.succeededAt) return [];
+      return [
+        {
+          tool: 'cronjob',
+          source: `The dump of CronJob ${job.name}`,
+          backup: job,
+          method: 'dump',
+          takenAt: job.succeededAt,
+          urgently: `${OVERWRITES} Run "${suspendCommand(job)}".`,
+        },
+      ];
+    },
+    steps: (_, [{ copy }]) => ({
+      warning: OVERWRITES,
+      steps: [
+        {
+          sentence:
+            'Suspend the CronJob. Restore its dump with your own commands, accept the loss, and set spec.suspend to false.',
+          command: suspendCommand(copy.backup),
+        },
+      ],
+    }),
   },
 };

@@ -5,11 +5,13 @@ import {
   snapshotClassFor,
   usableSnapshots,
 } from '../../status/volumes/snapshots';
+import { newestWithData } from '../../status/losses/findLosses';
+import { restoreMarkOf } from '../../status/volumes/restores';
 import { snapshotStorage } from '../../status/volumes/snapshotStorage';
 import { appData } from '../evidence/appData';
 import { whyNotOnClaims } from '../evidence/doubts';
 import { copyOfSnapshot, firstPerClaim } from '../evidence/snapshotCopies';
-import { Gap, Source } from '../evidence/Source';
+import { Copy, Gap, Source } from '../evidence/Source';
 import { reportOwnSchedule } from './ownSchedule';
 
 /** Unlike other causes of unreadable snapshots, this one shows that there are none. @internal */
@@ -67,6 +69,28 @@ function latestSet(context: AssessContext): VolumeSnapshotFacts[] {
     .reduce((most, it) => (it.length > most.length ? it : most), []);
 }
 
+/** Until the next set, a restored PVC has the snapshots from before its restore. */
+function copiesOf(context: AssessContext, isActive: boolean): Copy[] {
+  const source = 'Scheduled snapshots';
+  const latest = latestSet(context);
+  const isAwaited = (name: string) => {
+    const claim = context.claims.get(name);
+    return (
+      claim && restoreMarkOf(claim) && latest.every(it => it.claim !== name)
+    );
+  };
+  const earlier = (isActive ? appData(context).claims : [])
+    .filter(isAwaited)
+    .flatMap(name => newestWithData(context, name) ?? []);
+  return [
+    ...latest.map(it => copyOfSnapshot(context, it, source)),
+    ...earlier.map((it): Copy => ({
+      ...copyOfSnapshot(context, it, it.auto ? source : 'Snapshots'),
+      isEarlier: true,
+    })),
+  ];
+}
+
 /** This plugin's scheduled VolumeSnapshots. */
 export const snapshots: Source = {
   reports(context) {
@@ -84,9 +108,7 @@ export const snapshots: Source = {
     const unreadable = !offClaims && whyUnreadable(context);
     return [
       {
-        copies: latestSet(context).map(it =>
-          copyOfSnapshot(context, it, 'Scheduled snapshots'),
-        ),
+        copies: copiesOf(context, own.state === 'active'),
         gaps: [
           // No run brings the data onto a PVC.
           ...gaps.map((it): Gap =>

@@ -1,10 +1,8 @@
 import { underSource } from '../../__testUtils__/underSource';
 import { managedApp } from '../../operations/__testUtils__/managedApp';
 import { withSnapshots } from '../../operations/__testUtils__/withSnapshots';
-import {
-  findReplacedClaims,
-  nextClaimRecord,
-} from '../../status/volumes/claimRecord';
+import { createContext } from '../../status/createContext';
+import { nextClaimRecord } from '../../status/losses/findLosses';
 import { loadFixture } from '../../testUtils';
 import { advise } from '../advise';
 
@@ -14,9 +12,12 @@ const ALL = 'PVCs data-db-0, data-db-1, data-db-2 were replaced by empty ones.';
 let record;
 let app;
 
-function observe(inputs, deleted = []) {
-  record = nextClaimRecord(record, inputs);
-  return { ...inputs, replacedClaims: findReplacedClaims(record, deleted) };
+const recordOf = (claimRecord, inputs) =>
+  nextClaimRecord(createContext({ ...inputs, claimRecord }), false);
+
+function observe(inputs, deletedClaims = []) {
+  record = recordOf(record, { ...inputs, deletedClaims });
+  return { ...inputs, claimRecord: record };
 }
 const adviceOf = (inputs, reason = 'VolumeLost') =>
   advise(inputs).items.find(it => it.reason === reason);
@@ -24,7 +25,7 @@ const loss = (deleted = []) => adviceOf(observe(app, deleted))?.sentence;
 
 /** Records an app, and recreates it on empty PVCs. */
 function recreate(before = 'operator', after = before) {
-  record = nextClaimRecord(undefined, managedApp(before));
+  record = recordOf(undefined, managedApp(before));
   app = managedApp(after);
   for (const it of [app.statefulSet, ...app.claims])
     Object.assign(it, { uid: `${it.uid}-new`, creationTimestamp: RETURNED });
@@ -119,7 +120,6 @@ it.each([
   ['another owner of that name', () => (app.statefulSet.owner.uid = 'other')],
   ['kept PVCs', () => (app.claims = managedApp('operator').claims)],
   ['restored PVCs', () => app.claims.forEach(it => (it.hasDataSource = true))],
-  ['one StatefulSet, which has a history', () => (app.statefulSet.uid = 'db')],
 ])('reports nothing for %s', (_, change) => {
   change();
   expect(loss()).toBeUndefined();
@@ -171,7 +171,7 @@ it('names a foreign snapshot and its origin, but does not offer it', () => {
 });
 
 it('does not record an app without PVCs', () => {
-  expect(nextClaimRecord(undefined, { ...app, claims: [] })).toBeUndefined();
+  expect(recordOf(undefined, { ...app, claims: [] })).toBeUndefined();
 });
 
 describe('with another name of the PVC template', () => {
@@ -214,7 +214,7 @@ describe('with another name of the PVC template', () => {
 describe('Consul', () => {
   beforeEach(() => {
     app = loadFixture('consul-persistent-healthy');
-    record = nextClaimRecord(undefined, structuredClone(app));
+    record = recordOf(undefined, structuredClone(app));
     const creationTimestamp = app.now.replace(/\.\d+/, '');
     app.statefulSet.uid = 'new';
     for (const it of app.claims) {
@@ -241,7 +241,7 @@ describe('Consul', () => {
 
 it('clears the record if another app without PVCs takes the name', () => {
   recreate('flux', 'argo');
-  expect(nextClaimRecord(record, { ...app, claims: [] }).claims).toEqual([]);
+  expect(recordOf(record, { ...app, claims: [] }).claims).toEqual([]);
 });
 
 it('remembers the loss of a PVC that a scale-down keeps', () => {
@@ -252,7 +252,7 @@ it('remembers the loss of a PVC that a scale-down keeps', () => {
 
 it('does not record a volume that a restore has replaced', () => {
   const claims = [{ ...app.claims[0], name: 'data-db-0-replaced-v1' }];
-  expect(nextClaimRecord(undefined, { ...app, claims })).toBeUndefined();
+  expect(recordOf(undefined, { ...app, claims })).toBeUndefined();
 });
 
 it.each([
@@ -263,10 +263,7 @@ it.each([
   'follows the instance label from %s to %s',
   (before, after, expected) => {
     recreate('none');
-    record = nextClaimRecord(
-      undefined,
-      underSource(before, managedApp('none')),
-    );
+    record = recordOf(undefined, underSource(before, managedApp('none')));
     app = underSource(after, app);
     expect(loss()).toBe(expected);
   },

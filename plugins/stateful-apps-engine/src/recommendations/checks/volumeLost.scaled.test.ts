@@ -1,6 +1,8 @@
 import { chartApp, makeUnready } from '../../__testUtils__/chartApp';
 import { AppInputs } from '../../common';
 import { nextHistory } from '../../status/history/history';
+import { createContext } from '../../status/createContext';
+import { nextClaimRecord } from '../../status/losses/findLosses';
 import { advise } from '../advise';
 
 let app: AppInputs;
@@ -12,6 +14,7 @@ function observe() {
   for (const pod of app.pods) pod.owner = { kind: 'StatefulSet', name, uid };
   const { incarnations, changes } = nextHistory(app.incarnations ?? {}, app);
   Object.assign(app, { incarnations, history: [...app.history, ...changes] });
+  app.claimRecord = nextClaimRecord(createContext(app), false);
 }
 
 /** Gives a replica a new pod on a new, empty PVC. */

@@ -1,5 +1,5 @@
 import { acceptLossCommand } from '../../status/acceptedLoss';
-import { isLive } from '../../status/contextQueries';
+import { knownLosses } from '../../status/losses/openLoss';
 import { findLosses } from '../../status/losses/findLosses';
 import { describeLosses } from '../../status/losses/describeLosses';
 import { AdviceCheck } from '../AdviceCheck';
@@ -8,8 +8,7 @@ import { AdviceCheck } from '../AdviceCheck';
 export const volumeLost: AdviceCheck = {
   reason: 'VolumeLost',
   check({ context, set }) {
-    if (!isLive(context, 'persistentvolumeclaims')) return undefined;
-    const losses = findLosses(context);
+    const losses = knownLosses(findLosses(context));
     if (losses.length === 0) return undefined;
     return {
       severity: 'high',

@@ -7,7 +7,7 @@ import { keepsAgentTokenOnPvc } from '../../operations/judge/chartTasks';
 import { assessConsul } from '../../status/consul/assessConsul';
 import { rerunJobStep } from '../../status/consul/helmChart';
 import { evidence } from '../../status/evidence';
-import { replacements } from '../../status/losses/findLosses';
+import { lineagesOf } from '../../status/losses/claimRecord';
 import { startedEmpty } from '../../status/volumes/lostData';
 import { AdviceCheck } from '../AdviceCheck';
 
@@ -22,16 +22,13 @@ export const agentTokenLost: AdviceCheck = {
   reason: 'AgentTokenLost',
   check({ context, set }) {
     if (!keepsAgentTokenOnPvc(context.inputs)) return undefined;
-    const replaced = context.slots.flatMap(({ ordinal }) =>
-      replacements(context, ordinal).flatMap(it => it.uids),
-    );
     const since = Math.max(
       context.now - REPORTED_MS,
       Date.parse(set.creationTimestamp ?? '') + INSTALL_MS,
     );
     const claims = context.inputs.claims.filter(
       it =>
-        replaced.includes(it.uid) &&
+        lineagesOf(context).get(it.name)?.spans[1] &&
         startedEmpty(context, it) &&
         Date.parse(it.creationTimestamp ?? '') > since &&
         !/agent[-_]?token[-_]?lost/i.test(

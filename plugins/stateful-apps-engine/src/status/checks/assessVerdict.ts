@@ -18,7 +18,7 @@ import {
 import { checkHealthy } from './app/healthy';
 import { withOnlyCopy } from './app/onlyCopy';
 import { checkChanging, checkRollout, withRolloutDanger } from './app/rollout';
-import { checkVolumeLost } from './app/volumeLost';
+import { checkVolumeLost, checkVolumeUnconfirmed } from './app/volumeLost';
 import { withAppCause } from './app/withAppCause';
 import { withWaits } from './app/withWaits';
 import { AppCase, AppCheck } from './AppCheck';
@@ -99,6 +99,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkIdentities('VolumeFull', 'VolumeResizeFailed', 'VolumeResizePending'),
 
   checkApiServer,
+  checkVolumeUnconfirmed,
   checkIdentities('NodeLost'),
   checkChanging,
   checkViews,

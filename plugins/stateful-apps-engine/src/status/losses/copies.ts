@@ -9,7 +9,6 @@ import { hasProbablyLostData } from '../consul/tokenRejection';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityAt, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
-import { majorityLoss } from '../members/majorityLoss';
 import {
   appearsToFollowPrimary,
   replicationEvidence,
@@ -97,8 +96,7 @@ const isLasting = ({ survival }: VolumeView): boolean =>
 /** The ready copies that outlive their pods, of an app whose members report that each has all data. */
 export function lastingCopies(context: AssessContext): number {
   if (replicationEvidence(context).observed.data?.value !== 'all') return 0;
-  if (context.inputs.raft?.lost || hasProbablyLostData(context)) return 0;
-  if (majorityLoss(context)) return 0;
+  if (hasProbablyLostData(context)) return 0;
   const isKnownEmpty = (slot: IdentitySlot) => {
     const { view } = toServerView(context, slot);
     return view && isEmpty(view);

@@ -71,6 +71,8 @@ function withoutOwnSnapshot(
   const retained = context.inputs.snapshots?.retained?.find(isLost);
   const never = whyNeverRestored(context.set);
   const [[saved] = []] = toolCopiesOfLosses(context, losses);
+  if (saved?.copy.urgently)
+    return `${saved.copy.urgently} Then restore the dump.`;
   if (saved)
     return `Restore ${saved.copy.source}, with the steps below the app's protection.`;
   if (never && losses.some(it => it.snapshot)) return `${never}.`;
@@ -112,7 +114,7 @@ export function describeLosses(
   requests?: RepairRequest[];
 } {
   const [emptied, gone] = [true, false].map(exists =>
-    losses.flatMap(it => (Boolean(it.claim) === exists ? it.name : [])),
+    losses.flatMap(it => (it.isGone !== exists && !it.change ? it.name : [])),
   );
   // Storage that keeps a snapshot with its volume still shows it as ready.
   const saved = newestFirst(losses.flatMap(it => it.snapshot ?? []))
@@ -120,10 +122,11 @@ export function describeLosses(
     .filter(() => !whyNeverRestored(context.set))
     .reverse();
   const snapshot = firstToRestore(context, saved);
-  const renamed = losses.flatMap(it => it.recreated?.formerName ?? []);
+  const renamed = losses.flatMap(it => it.formerName ?? []);
   const remedy = remedyOf(context, losses, snapshot);
   return {
     sentence: [
+      ...losses.slice(0, SHOWN).map(it => it.change),
       describeClaims(
         emptied,
         'was replaced by an empty one.',
@@ -139,14 +142,14 @@ export function describeLosses(
         `VolumeSnapshot ${snapshot.name} has the data from ${snapshot.takenAt}.`,
       ...toolCopiesOfLosses(context, losses).map(
         found =>
-          `${found[0].copy.source} ${found.every(it => it.copy.claim) ? 'has' : 'probably has'} the data of ${listFirst(found.map(it => it.claim.name))} from ${found[0].copy.takenAt}.`,
+          `${found[0].copy.source} ${found.every(it => it.isProven) ? 'has' : 'probably has'} the data of ${listFirst(found.map(it => it.claim.name))} from ${found[0].copy.takenAt}.`,
       ),
     ]
       .filter(Boolean)
       .join(' '),
     remedy:
       renamed.length > 0
-        ? `If the earlier PVCs exist, keep them, and recreate the StatefulSet with their earlier name. Otherwise: ${remedy}`
+        ? `If the earlier PVCs exist, keep them, and give the StatefulSet its earlier PVC template and ordinals. Otherwise: ${remedy}`
         : remedy,
     evidence: losses
       .slice(0, SHOWN)

@@ -1,220 +1,192 @@
 import {
-  ANNOTATION_DISMISSED_RECOMMENDATIONS,
   ClaimFacts,
   ClaimLoss,
-  IdentityChange,
+  ClaimRecord,
   memoize,
-  RecordedLoss,
   setNameOf,
   VolumeSnapshotFacts,
-  wholeSeconds,
 } from '../../common';
-import { isLossAccepted, withEarlierAcceptance } from '../acceptedLoss';
+import { isLossAccepted } from '../acceptedLoss';
 import { AssessContext } from '../context';
 import { identityAt, isLive } from '../contextQueries';
 import { majorityLoss } from '../members/majorityLoss';
 import { mayReplicate, replicationEvidence } from '../replication/description';
 import { sharingSiblings } from '../replication/siblings';
-import { followsScaleDown } from '../volumes/claimRecord';
-import { emptiedAt } from '../volumes/lostData';
-import { emptiedByRestoreAt } from '../volumes/restores';
+import { isUnavailable } from '../volumes/lostData';
 import {
   currentSnapshots,
   replicaOfClaim,
   usableSnapshots,
 } from '../volumes/snapshots';
-import { appearsToReplicate, dataClaims } from './copies';
+import { claimRecordOf, lineagesOf } from './claimRecord';
+import { appearsToReplicate, dataClaims, dataVolumes } from './copies';
+import { hostPathName } from './dataPlaces';
+import { accepted, dataOfSnapshot, isOpen } from './spans';
 
 /** Replicas that were emptied this close together had no time to copy from each other. */
 const RESYNC_MS = 10 * 60_000;
 
-/** A PVC whose data is gone. */
-export interface Loss {
+/** A volume that lacks the data that it should have or, with `question`, may. */
+export interface Loss extends Omit<ClaimLoss, 'state'> {
   name: string;
   ordinal: number;
-  /** When the empty PVC was created. For a PVC that is gone, when its data was last saved. */
+  /** For a PVC that is gone, when its data was last saved. */
   at: string;
   /** Set if scaling accounts for it, so that it raises no alarm. */
   isExpected: boolean;
-  /** Set if an operation's plan named it. */
-  isIntended: boolean;
+  /** Set if no PVC has taken its place. */
+  isGone: boolean;
   claim?: ClaimFacts;
   /** The newest snapshot of the lost data. */
   snapshot?: VolumeSnapshotFacts;
-  /** Set if the PVC took the place of an earlier StatefulSet's, and no pod of this one had another. */
-  recreated?: { formerName?: string };
 }
 
-/** When a pod of this replica was seen on another PVC than its predecessor, oldest first. */
-export function replacements(
-  { inputs }: AssessContext,
-  ordinal: number,
-): Array<IdentityChange & { uids: string[] }> {
-  return inputs.history
-    .filter(it => it.ordinal === ordinal)
-    .map(({ at, from, to }) => ({
-      ordinal,
-      at,
-      from,
-      to,
-      uids: Object.entries(to.claimUids).flatMap(([volume, uid]) =>
-        (from.claimUids[volume] ?? uid) === uid ? [] : uid,
-      ),
-    }))
-    .filter(it => it.uids.length > 0);
-}
-
-/** Whether an approved operation gave up the data that the replica had at that time. */
-function wasDiscarded(
-  { set, inputs }: AssessContext,
-  { name, seen }: { name: string; seen?: IdentityChange },
-  hadDataAt: Array<string | undefined>,
-  createdAt: number,
+/** Whether a snapshot holds the data that its PVC should have. */
+export function hasExpectedData(
+  context: AssessContext,
+  snapshot: Pick<VolumeSnapshotFacts, 'claim' | 'takenAt' | 'auto'>,
 ): boolean {
-  const since = Math.max(
-    0,
-    ...hadDataAt.flatMap(at => (at ? Date.parse(at) : [])),
+  const lineage = lineagesOf(context).get(snapshot.claim ?? '');
+  return !lineage || dataOfSnapshot(lineage, snapshot) === lineage.expected;
+}
+
+/** The newest snapshot of the data that a PVC should have. */
+export function newestWithData(
+  context: AssessContext,
+  name: string,
+): VolumeSnapshotFacts | undefined {
+  return currentSnapshots(context).find(
+    it => it.claim === name && hasExpectedData(context, it),
   );
-  const replica = `${set.name}-${replicaOfClaim(set, name)}`;
-  const times = (inputs.discarded ?? []).flatMap(it =>
-    it.replica === replica ? it.at : [],
-  );
-  // A restore scales a replica away before it sets its volume aside.
-  const setAsideAt =
-    (!seen || seen.from.wasScaledAway) && emptiedByRestoreAt(inputs, name);
-  return [...times, ...(setAsideAt ? [setAsideAt] : [])].some(
-    at => Date.parse(at) >= since && Date.parse(wholeSeconds(at)) <= createdAt,
+}
+
+/** The same, if the PVC cannot serve that data. */
+export function snapshotOfLostData(context: AssessContext, name: string) {
+  const lineage = lineagesOf(context).get(name);
+  return isUnavailable(context, name) || (lineage && isOpen(lineage))
+    ? newestWithData(context, name)
+    : undefined;
+}
+
+/** A list can omit a PVC, whose PersistentVolume then is still bound to it. */
+function isGone(context: AssessContext, name: string): boolean {
+  return (
+    !context.claims.has(name) &&
+    isLive(context, 'persistentvolumeclaims') &&
+    !context.inputs.persistentVolumes.some(
+      it => it.phase === 'Bound' && it.claim?.name === name,
+    )
   );
 }
 
 function findLoss(context: AssessContext, name: string): Loss | undefined {
   const { set, claims, inputs } = context;
-  const claim = claims.get(name);
-  const lostAt = claim && emptiedAt(context, claim);
-  if (claim && !lostAt) return undefined;
-  const { uid = '' } = claim ?? {};
-  const ordinal = replicaOfClaim(set, name);
-  const createdAt = Date.parse(lostAt ?? inputs.now);
-  const hasData = (it: VolumeSnapshotFacts) =>
-    it.claim === name && (!claim || Date.parse(it.takenAt ?? '') < createdAt);
-  const snapshot = usableSnapshots(context).find(hasData);
-  const changes = replacements(context, ordinal);
-  const seen = changes.find(it => it.uids.includes(uid));
-  // With `Retain`, something other than the scale-down has deleted the PVC.
-  const mayBeScaledAway = set.claimRetention.whenScaled === 'Delete';
-  const isScaleUp = seen && followsScaleDown(inputs, seen);
-  if (isScaleUp && mayBeScaledAway) return undefined;
-  const replaced = inputs.replacedClaims?.find(it => it.uid === uid);
-  const remembered = inputs.claimLosses?.[uid]?.state;
-  if (!(snapshot ?? seen ?? replaced) && remembered !== 'open')
+  const lineage = lineagesOf(context).get(name);
+  const isRecorded = lineage && isOpen(lineage);
+  if (!isRecorded && !isGone(context, name)) return undefined;
+  const snapshot = newestWithData(context, name);
+  const found = { name, ordinal: replicaOfClaim(set, name), snapshot };
+  if (isRecorded) {
+    const { state, at = '', ...loss } = lineage.loss!;
+    const claim = claims.get(name);
+    const isExpected = state === 'expected';
+    return { ...loss, ...found, at, claim, isExpected, isGone: false };
+  }
+  const saved =
+    snapshot ?? usableSnapshots(context).find(it => it.claim === name);
+  const at = saved?.takenAt ?? '';
+  if (!saved || set.app.kind === 'consul' || isLossAccepted({ at }, inputs))
     return undefined;
   // The StatefulSet recreates a running replica's PVC at once.
-  const isExpected = claim
-    ? isScaleUp || (mayBeScaledAway && seen?.from.wasScaledAway)
-    : set.replicas > 0 || mayBeScaledAway;
-  const hadDataAt = [
-    snapshot?.takenAt,
-    replaced?.formerCreatedAt,
-    changes.findLast(it => it !== seen)?.at,
-  ];
-  return {
-    name,
-    ordinal,
-    at: lostAt ?? snapshot?.takenAt ?? inputs.now,
-    isExpected: Boolean(isExpected) || remembered === 'expected',
-    isIntended: wasDiscarded(context, { name, seen }, hadDataAt, createdAt),
-    claim,
-    snapshot: snapshot && currentSnapshots(context).find(hasData),
-    recreated: seen ? undefined : replaced,
-  };
+  const isExpected =
+    set.replicas > 0 || set.claimRetention.whenScaled === 'Delete';
+  return { ...found, at, isExpected, isGone: true };
 }
 
-/** The PVCs that hold the app's data or, at zero, are in its newest snapshots. */
-function dataClaimNames(context: AssessContext): string[] {
+/** The volumes that hold the app's data or, at zero, that it last ran with or saved. */
+function dataVolumeNames(context: AssessContext): string[] {
   const { set, slots } = context;
+  const namesAt = (ordinal: number) => {
+    const slot = identityAt(context, ordinal);
+    return [
+      ...dataClaims(context, slot),
+      ...dataVolumes(context, slot)
+        .filter(it => it.source === 'hostPath')
+        .map(it => hostPathName(it.name, slot.name)),
+    ];
+  };
+  const replicas = slots.filter(it => it.role === 'replica');
+  if (set.replicas > 0)
+    return [...new Set(replicas.flatMap(it => namesAt(it.ordinal)))];
   const current = currentSnapshots(context);
   const snapshots = current.length > 0 ? current : usableSnapshots(context);
-  const names =
-    set.replicas > 0
-      ? slots.flatMap(slot =>
-          slot.role === 'replica' ? dataClaims(context, slot) : [],
-        )
-      : snapshots.flatMap(it =>
-          setNameOf(it) === setNameOf(snapshots[0]) ? (it.claim ?? []) : [],
-        );
-  const isData = (name: string) =>
-    dataClaims(
-      context,
-      identityAt(context, replicaOfClaim(set, name)),
-    ).includes(name);
-  return [...new Set(set.replicas > 0 ? names : names.filter(isData))];
+  const names = [
+    ...snapshots.flatMap(it =>
+      setNameOf(it) === setNameOf(snapshots[0]) ? (it.claim ?? []) : [],
+    ),
+    ...[...lineagesOf(context).values()].flatMap(it =>
+      it.away === 'all' && isOpen(it) ? it.name : [],
+    ),
+  ];
+  return [...new Set(names)].filter(it =>
+    namesAt(replicaOfClaim(set, it)).includes(it),
+  );
 }
 
 /** Whether another replica had its data when these PVCs were emptied. */
 function hadSource(context: AssessContext, losses: readonly Loss[]): boolean {
-  const times = losses.flatMap(it => (it.claim ? Date.parse(it.at) : []));
+  const times = losses.flatMap(it => (it.isGone ? [] : Date.parse(it.at)));
+  const hasVolume = (name: string) =>
+    context.claims.has(name)
+      ? context.claims.get(name)!.phase === 'Bound'
+      : lineagesOf(context).has(name) &&
+        (name.includes('/') || !isGone(context, name));
   return (
     (appearsToReplicate(context) &&
       Math.max(...times) - Math.min(...times) > RESYNC_MS) ||
-    dataClaimNames(context).some(
+    dataVolumeNames(context).some(
       name =>
-        context.claims.get(name)?.phase === 'Bound' &&
+        hasVolume(name) &&
         losses.every(it => it.ordinal !== replicaOfClaim(context.set, name)),
     )
   );
 }
 
-/** Consul's status reports its losses, but compares only within one StatefulSet. One kept PVC lets the others resync. */
-function consulLosses(context: AssessContext, losses: Loss[]): Loss[] {
-  const hasKeptClaim = dataClaimNames(context).some(
-    name => context.claims.has(name) && losses.every(it => it.name !== name),
-  );
-  return hasKeptClaim ? [] : losses.filter(it => it.recreated);
-}
-
-/** A dismissal on the PVC ends with that PVC, so it hides no later loss. */
-function isAccepted({ inputs }: AssessContext, { at, claim }: Loss): boolean {
-  const codes = claim?.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS];
-  const remembered = inputs.claimLosses?.[claim?.uid ?? ''];
-  return (
-    remembered?.state === 'ended' ||
-    /volume[-_]?lost/i.test(codes ?? '') ||
-    isLossAccepted({ ...remembered, at }, inputs)
-  );
-}
-
-/** Every PVC that lacks its earlier data, and those of them that are still reported. */
+/** The open losses, and whether their replicas are observed to copy the data back. */
 const examine = memoize((context: AssessContext) => {
-  const { history, replacedClaims = [], claimLosses } = context.inputs;
   const hasEvidence =
-    claimLosses ??
-    usableSnapshots(context).length + history.length + replacedClaims.length >
-      0;
-  const all = hasEvidence
-    ? dataClaimNames(context).flatMap(name => findLoss(context, name) ?? [])
+    usableSnapshots(context).length > 0 ||
+    [...lineagesOf(context).values()].some(isOpen);
+  const open = hasEvidence
+    ? dataVolumeNames(context).flatMap(name => findLoss(context, name) ?? [])
     : [];
-  const isConsul = context.set.app.kind === 'consul';
-  const open = (isConsul ? consulLosses(context, all) : all).filter(
-    it => !it.isIntended && !isAccepted(context, it),
-  );
+  if (open.length === 0) return { open, isCatchingUp: false };
+  // One kept PVC lets the other Consul servers resync.
   const isCatchingUp =
-    !isConsul &&
-    open.length > 0 &&
-    replicationEvidence(context).observed.data?.value === 'all' &&
-    !majorityLoss(context) &&
-    hadSource(context, open);
-  return { all, open, isCatchingUp };
+    context.set.app.kind === 'consul'
+      ? dataVolumeNames(context).some(
+          name =>
+            context.claims.has(name) && open.every(it => it.name !== name),
+        )
+      : replicationEvidence(context).observed.data?.value === 'all' &&
+        !majorityLoss(context) &&
+        hadSource(context, open);
+  return { open, isCatchingUp };
 });
 
-/** The PVCs whose data is gone, has no observed copy, and was neither accepted nor given up in an operation. */
+/** The volumes that lack their data or may, without an observed copy. */
 export function findLosses(context: AssessContext): Loss[] {
   const { open, isCatchingUp } = examine(context);
   return isCatchingUp ? [] : open;
 }
 
-/** Whether another replica may have the data of the lost PVCs. */
+/** Whether another replica may have the data of the lost PVCs. A shard has no copy, unless a quorum is stated. */
 export function mayBeCopied(context: AssessContext): boolean {
+  const { replication, hasShards } = context.set.workload ?? {};
+  const isSharded =
+    replication === 'shards' || (hasShards && replication !== 'quorum');
   return (
+    !isSharded &&
     mayReplicate(context) &&
     (hadSource(context, findLosses(context)) ||
       sharingSiblings(context).some(
@@ -223,53 +195,43 @@ export function mayBeCopied(context: AssessContext): boolean {
   );
 }
 
-/** The losses that somebody must hear of. */
+/** The losses and the questions that somebody must hear of. */
 export function alarmingLosses(context: AssessContext): Loss[] {
-  const losses = findLosses(context).filter(it => !it.isExpected);
-  return losses.length > 0 && isLive(context, 'persistentvolumeclaims')
-    ? losses
-    : [];
+  return findLosses(context).filter(it => !it.isExpected);
 }
 
-/** The time of the open loss whose data a PVC lacked at `takenAt`, if it did. */
+/** When the open loss began whose data a copy lacks, if it does. */
 export function lossBefore(
   context: AssessContext,
-  { claim, takenAt = '' }: { claim?: string; takenAt?: string },
+  copy: Pick<VolumeSnapshotFacts, 'claim' | 'takenAt' | 'auto'>,
 ): string | undefined {
-  return alarmingLosses(context).find(
-    it =>
-      it.claim && it.name === claim && Date.parse(it.at) <= Date.parse(takenAt),
-  )?.at;
+  const loss = alarmingLosses(context).find(it => it.name === copy.claim);
+  const { spans } = lineagesOf(context).get(copy.claim ?? '') ?? {};
+  // What is older than the record is not from after its loss.
+  const isOlder =
+    Date.parse(copy.takenAt ?? '') < Date.parse(spans?.[0].from ?? '');
+  return isOlder || hasExpectedData(context, copy) ? undefined : loss?.since;
 }
 
 /**
- * The decisions to remember, by PVC UID. History and runs expire, which must
- * neither end a loss nor bring an ended one back.
+ * The record to store after an assessment. `undefined` if there is nothing to remember.
  *
  * @param isHealthy - Whether the status is healthy, so that every member has caught up.
  * @internal
  */
-export function nextClaimLosses(
+export function nextClaimRecord(
   context: AssessContext,
   isHealthy: boolean,
-): Record<string, ClaimLoss> {
-  const { inputs, set } = context;
-  const { all, open, isCatchingUp } = examine(context);
-  // Consul's own record has the losses within one StatefulSet.
-  if (set.app.kind === 'consul') return {};
-  const decide = (loss: Loss, before?: ClaimLoss): ClaimLoss => {
-    if (!open.includes(loss) || (isCatchingUp && isHealthy))
-      return { state: 'ended' };
-    const state = loss.isExpected ? 'expected' : 'open';
-    const { earlierAcceptance } =
-      before ?? withEarlierAcceptance<RecordedLoss>({ at: loss.at }, inputs);
-    return { state, ...(earlierAcceptance && { earlierAcceptance }) };
-  };
-  return Object.fromEntries(
-    all.flatMap(({ claim }, index) =>
-      claim
-        ? [[claim.uid, decide(all[index], inputs.claimLosses?.[claim.uid])]]
-        : [],
-    ),
+): ClaimRecord | undefined {
+  const record = claimRecordOf(context);
+  if (!context.inputs.claimRecord && record.claims.length === 0)
+    return undefined;
+  const { open, isCatchingUp } = examine(context);
+  if (!isCatchingUp || !isHealthy) return record;
+  const claims = record.claims.map(it =>
+    open.some(({ name, isGone: gone }) => name === it.name && !gone)
+      ? accepted(lineagesOf(context).get(it.name)!)
+      : it,
   );
+  return { ...record, claims };
 }

@@ -4,22 +4,19 @@ import {
   ordinalOfClaim,
   RepairRequest,
   setNameOf,
-  SNAPSHOT_KEYS,
+  StatefulSetFacts,
   VolumeSnapshotFacts,
-  wholeSeconds,
 } from '../../common';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
 import { pinnedNodes } from '../nodeAffinity';
 import { appearsToVote } from '../workload';
-import { currentSnapshots } from './snapshots';
 
-/** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. */
-export function startedEmpty(
+/** Whether a PVC's volume was created for it. A restored or rescued volume was provisioned for another PVC. */
+export function isProvisionedFor(
   { persistentVolumes }: AssessContext,
-  { uid, volumeName = '', hasDataSource, creationTimestamp = '' }: ClaimFacts,
+  { uid, volumeName = '', creationTimestamp = '' }: ClaimFacts,
 ): boolean {
-  if (hasDataSource) return false;
   // Provisioners usually name a volume after the UID of its first PVC.
   if (volumeName.startsWith('pvc-')) return volumeName.endsWith(uid);
   const volume = persistentVolumes.get(volumeName);
@@ -28,15 +25,21 @@ export function startedEmpty(
   );
 }
 
-/** Since when a PVC lacks the data of its predecessors, if it does. A restore of a later snapshot does not bring that data back. */
-export function emptiedAt(
+/** Whether a PVC got a new, empty volume. */
+export function startedEmpty(
   context: AssessContext,
   claim: ClaimFacts,
-): string | undefined {
-  const seconds = claim.labels[SNAPSHOT_KEYS.lostAt] ?? '';
-  if (/^\d{1,10}$/.test(seconds))
-    return wholeSeconds(new Date(Number(seconds) * 1000).toISOString());
-  return startedEmpty(context, claim) ? claim.creationTimestamp : undefined;
+): boolean {
+  return !claim.hasDataSource && isProvisionedFor(context, claim);
+}
+
+/** Whether the StatefulSet's templates give a replica a PVC of this name. */
+export function isClaimOf(set: StatefulSetFacts, claim: string): boolean {
+  const replica = `${set.name}-${ordinalOfClaim(claim)}`;
+  return (
+    namedClaims(set).includes(claim) ||
+    set.claimTemplates.some(({ name }) => claim === `${name}-${replica}`)
+  );
 }
 
 /** Whether a PVC has no volume, or one that is only on nodes that are gone or not ready. */
@@ -49,18 +52,6 @@ export function isUnavailable(context: AssessContext, name: string): boolean {
       ? pinnedNodes(context, volume)
       : undefined;
   return nodes?.every(it => context.nodes.get(it)?.ready !== 'True') ?? false;
-}
-
-/** The newest snapshot of data that a PVC no longer has. A schedule goes on to save the empty volume, so it need not be the newest of all. */
-export function snapshotOfLostData(
-  context: AssessContext,
-  name: string,
-): VolumeSnapshotFacts | undefined {
-  const claim = context.claims.get(name);
-  const own = currentSnapshots(context).filter(it => it.claim === name);
-  if (!claim || isUnavailable(context, name)) return own[0];
-  const lostAt = Date.parse(emptiedAt(context, claim) ?? '');
-  return own.find(it => Date.parse(it.takenAt ?? '') < lostAt);
 }
 
 /**

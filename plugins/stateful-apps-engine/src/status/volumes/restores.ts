@@ -57,9 +57,9 @@ export const isSameRestore = (a: RestoreMark, b?: RestoreMark): boolean =>
 /** The remembered restores and those that the PVCs show, newest first. */
 export function knownRestores({
   claims,
-  restores = [],
-}: Pick<AppInputs, 'claims' | 'restores'>): RecordedRestore[] {
-  let known = [...restores];
+  claimRecord,
+}: Pick<AppInputs, 'claims' | 'claimRecord'>): RecordedRestore[] {
+  let known = [...(claimRecord?.restores ?? [])];
   for (const claim of claims) {
     const mark = restoreMarkOf(claim);
     if (!mark) continue;

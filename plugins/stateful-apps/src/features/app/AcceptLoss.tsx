@@ -10,6 +10,7 @@ import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import { acceptLossCommand } from '../../model/headlineModel';
 import { visibleSentence } from '../../model/text';
+import { DataQuestion } from './DataQuestion';
 
 /** Gives up lost data. It takes a second step, so that the restore comes first. */
 export function AcceptLoss({ view }: { view: AppView }) {
@@ -21,6 +22,8 @@ export function AcceptLoss({ view }: { view: AppView }) {
     return true;
   }, [api, ref, loss]);
   const command = acceptLossCommand(view);
+  if (loss?.question)
+    return <DataQuestion view={view} at={loss.at} question={loss.question} />;
   if (!loss && !command) return null;
   return (
     <div>

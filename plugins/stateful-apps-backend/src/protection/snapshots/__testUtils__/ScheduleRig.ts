@@ -7,7 +7,7 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { overviewOf } from '@stateful-apps/engine/recommendations';
-import { assessWithClock } from '@stateful-apps/engine/status';
+import { assessWithClock, nextClaimRecord } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { openFileDatabase } from '../../../__testUtils__/openFileDatabase';
@@ -131,13 +131,19 @@ export class ScheduleRig {
     const inputs = app.inputs();
     const { ref, statefulSet } = inputs;
     const snapshotSchedule = statuses.snapshotScheduleOf(ref, statefulSet);
-    return { ...inputs, snapshotSchedule, previous: store.get(ref)?.view };
+    return {
+      ...inputs,
+      claimRecord: app.record,
+      snapshotSchedule,
+      previous: store.get(ref)?.view,
+    };
   }
 
   #assess(backend: Backend): void {
     for (const app of this.apps) {
       const inputs = this.#inputsOf(app, backend);
       const { view, context } = assessWithClock(inputs, 0);
+      app.record = nextClaimRecord(context, false);
       backend.store.put(
         { ...view, ...overviewOf(inputs, context) },
         inputs.statefulSet,

@@ -18,6 +18,8 @@ export type Driver =
 /** An app with two replicas, whose objects a test changes directly. */
 export class SimulatedApp {
   driver: Driver = 'works';
+  /** What the backends have stored. */
+  record: AppInputs['claimRecord'];
   /** The source of the running restore. */
   restoring?: string;
   /** The other pods that mount a PVC, which only a run finds. */

@@ -5,7 +5,7 @@ import {
   projectObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { overviewOf } from '@stateful-apps/engine/recommendations';
-import { assessWithClock } from '@stateful-apps/engine/status';
+import { assessWithClock, nextClaimRecord } from '@stateful-apps/engine/status';
 import { setImmediate } from 'node:timers/promises';
 import { FakeGateway, RawObject } from '../../../__testUtils__/FakeGateway';
 import {
@@ -63,6 +63,7 @@ export class ToolRig {
       logger: this.logger,
       onChange: () => {},
     });
+  #record: AppInputs['claimRecord'];
   readonly #objects = new Map<string, RawObject>();
 
   /** @param stored - Default: what is seen is lost on a restart. */
@@ -260,9 +261,11 @@ export class ToolRig {
     const inputs = {
       ...this.app.inputs(),
       ...tools.of(statefulSet),
+      claimRecord: this.#record,
       ...more,
     };
     const { view, context } = assessWithClock(inputs, 0);
+    this.#record = nextClaimRecord(context, false);
     return { ...view, ...overviewOf(inputs, context) };
   }
 

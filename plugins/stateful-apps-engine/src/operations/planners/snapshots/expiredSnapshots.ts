@@ -8,7 +8,7 @@ import {
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { createContext } from '../../../status/createContext';
-import { findLosses } from '../../../status/losses/findLosses';
+import { findLosses, hasExpectedData } from '../../../status/losses/findLosses';
 import { majorityLoss } from '../../../status/members/majorityLoss';
 import { ScheduledSet, scheduledSets } from './scheduledSets';
 
@@ -67,8 +67,10 @@ function beforeLosses(
   return sets.filter(
     ({ at, snapshots }) =>
       emptiedAt.some(it => at < it) ||
-      snapshots.some(({ claim, auto }) =>
-        losses.some(it => it.name === claim && it.claim?.uid !== auto.claimUid),
+      snapshots.some(
+        it =>
+          losses.some(({ name }) => name === it.claim) &&
+          hasExpectedData(context, it),
       ),
   );
 }

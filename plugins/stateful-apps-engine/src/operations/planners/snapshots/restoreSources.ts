@@ -137,9 +137,9 @@ export function claimMetadataOf(
 /** The label by which an open loss stays with a volume that has only later data. */
 export function lossLabel(
   context: AssessContext,
-  source: Pick<RestoreSource, 'claim' | 'takenAt' | 'aside'>,
+  source: Pick<RestoreSource, 'claim' | 'takenAt' | 'aside' | 'snapshot'>,
 ): Record<string, string> | undefined {
-  const lostAt = lossBefore(context, source);
+  const lostAt = lossBefore(context, { ...source.snapshot, ...source });
   const seconds = source.aside
     ? source.aside.labels[SNAPSHOT_KEYS.lostAt]
     : lostAt && String(unixSeconds(lostAt));

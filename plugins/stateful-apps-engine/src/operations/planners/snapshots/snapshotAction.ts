@@ -12,6 +12,7 @@ import { snapshotClassFor } from '../../../status/volumes/snapshots';
 import { snapshotStorage } from '../../../status/volumes/snapshotStorage';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
 import { ReplicaClaim } from './replicaClaims';
+import { lossLabel } from './restoreSources';
 
 /** Where a running container mounts each PVC. */
 function mountsToSync(
@@ -127,6 +128,7 @@ export function snapshotAction(
             ...(isStopped && { [SNAPSHOT_KEYS.stopped]: 'true' }),
             ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
             ...locationOf(context, claim),
+            ...lossLabel(context, { claim: claim.name, takenAt: inputs.now }),
             ...annotate(claim),
           },
         },

@@ -8,7 +8,7 @@ import {
   shellCommand,
   VolumeSnapshotFacts,
 } from '../../../common';
-import { snapshotOfLostData } from '../../../status/volumes/lostData';
+import { snapshotOfLostData } from '../../../status/losses/findLosses';
 import {
   describeForeignOrigin,
   isForeign,

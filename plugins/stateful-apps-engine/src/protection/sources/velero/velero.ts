@@ -216,7 +216,10 @@ export const velero: Source = {
       restoreSteps(
         found[0].copy.backup,
         namespace,
-        found.map(({ claim, copy }) => ({ ...claim, method: copy.method })),
+        found.map(({ claim, copy }) => ({
+          ...claim,
+          method: copy.method as VeleroResult['method'],
+        })),
       ),
   },
 };

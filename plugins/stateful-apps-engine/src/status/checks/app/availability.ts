@@ -3,7 +3,7 @@ import { isLive, unknownReason } from '../../contextQueries';
 import { evidence } from '../../evidence';
 import { nextStep } from '../../nextStep';
 import { AppCase, AppCheck } from '../AppCheck';
-import { checkVolumeLost } from './volumeLost';
+import { checkVolumeLost, checkVolumeUnconfirmed } from './volumeLost';
 
 /**
  * The resources that can make a replica unhealthy although its pod is healthy:
@@ -131,7 +131,8 @@ export const checkScaledToZero: AppCheck = {
   check(item) {
     const { context, identities } = item;
     if (context.set.replicas > 0 || identities.length > 0) return undefined;
-    const lost = checkVolumeLost.check(item);
+    const lost =
+      checkVolumeLost.check(item) ?? checkVolumeUnconfirmed.check(item);
     if (lost) return lost;
     const kept = context.inputs.claims.filter(
       it => it.phase === 'Bound' && !it.deletionTimestamp,

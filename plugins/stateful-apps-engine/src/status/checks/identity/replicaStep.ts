@@ -12,12 +12,9 @@ import {
   isTemplateProven,
   partitionCommand,
 } from '../../rollout/replacement';
+import { snapshotOfLostData } from '../../losses/findLosses';
 import { rebindCommand } from '../../volumes/explainClaim';
-import {
-  isUnavailable,
-  restoreRequest,
-  snapshotOfLostData,
-} from '../../volumes/lostData';
+import { isUnavailable, restoreRequest } from '../../volumes/lostData';
 import { currentSnapshots, whyNeverRestored } from '../../volumes/snapshots';
 import { snapshotStorage } from '../../volumes/snapshotStorage';
 import { IdentityCase, IdentityVerdict } from '../IdentityCheck';

@@ -111,6 +111,16 @@ function factsOfVolume(
       },
       { literal: true },
     ),
+    ...(volume.earlierData
+      ? [
+          createFact(
+            `${name}/data`,
+            t(`board.volumes.earlierData.${volume.earlierData}`),
+            { object, field: `spec.volumes[${name}]` },
+            { tone: volume.earlierData === 'lost' ? 'bad' : 'unknown' },
+          ),
+        ]
+      : []),
     createFact(
       `${name}/survival`,
       durability(volume, t).text,
