@@ -173,3 +173,53 @@ export async function lossOutlastsRepair(
     await hasKey(app);
   });
 }
+
+/** Restores an upload of the empty cluster, and loses all servers again. The first backup stays the one to restore. */
+export async function lossOutlastsUpload(app: ChangedApp): Promise<void> {
+  const path = `${appPath(app.ref)}/backups`;
+  const restore = async (backup: string): Promise<string | undefined> => {
+    const request = { repair: 'restore', backup } as const;
+    const { id } = await eventually(120_000, () => app.approve(request));
+    const { state, why } = await app.ended(id);
+    assert.equal(state, 'done', why);
+    return why;
+  };
+  let backup = '';
+  await app.step('Consul loses all servers', async () => {
+    await app.create(
+      app.consul({ preset: 'course', persistence: { type: 'emptyDir' } }),
+    );
+    await app.sh(0, 'consul kv put kept yes');
+    backup = await backedUp(app);
+    await kill(app, [0, 1, 2]);
+    await reaches(app, 'RecreatedEmpty');
+  });
+  await app.step('an upload of the empty cluster ends no loss', async () => {
+    await keepsLoss(app, () => app.sh(0, 'consul kv put newer yes'));
+    const snapshot = await app.sh(
+      0,
+      'consul snapshot save /tmp/s >&2 && base64 /tmp/s | tr -d "\\n"',
+    );
+    const user = await app.run.api.forGuest();
+    const response = await user.fetch(`${path}/upload`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/octet-stream' },
+      body: Buffer.from(snapshot, 'base64'),
+    });
+    assert.equal(response.status, 201);
+    const { id } = (await response.json()) as { id: string };
+    await keepsLoss(app, async () =>
+      assert.match((await restore(id)) ?? '', /lost data is missing/),
+    );
+    const { items } = (await app.run.api.get(path)) as BackupsView;
+    const unmarked = items.filter(it => !it.isDuringLoss).map(it => it.id);
+    assert.deepEqual(unmarked, [backup]);
+  });
+  await app.step('the offer after a second loss has the data', async () => {
+    await keepsLoss(app, () => kill(app, [0, 1, 2]));
+    const { recovery } = (await app.run.api.get(path)) as BackupsView;
+    assert.equal(recovery?.backupId, backup);
+    await restore(backup);
+    await hasKey(app);
+  });
+}

@@ -7,7 +7,7 @@ import { Run } from '../Run';
 import { eventually } from '../settle';
 import { playStories } from './appsChanged';
 import { ChangedApp } from './ChangedApp';
-import { lossOutlastsRepair } from './emptiedCluster';
+import { lossOutlastsRepair, lossOutlastsUpload } from './emptiedCluster';
 
 async function logEnd(app: ChangedApp) {
   const info = await app.sh(0, 'consul info');
@@ -140,6 +140,7 @@ export function emptiedClustersRecovered(run: Run): Promise<void> {
     {
       'with-id': app => lossOutlastsRepair(app, '1.14'),
       'without-id': app => lossOutlastsRepair(app, '1.13'),
+      upload: lossOutlastsUpload,
     },
     withTemplates(run),
   );

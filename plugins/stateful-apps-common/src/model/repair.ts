@@ -225,7 +225,7 @@ export interface RepairPlan {
     | 'lostClusterId'
     | 'isForeign'
   > & {
-    /** Whether it has the lost data. Absent unless the app has lost data. */
+    /** Whether it has the lost data. Absent unless a loss is open, or returns with this backup. */
     holds?: 'expected' | 'other' | 'unknown';
   };
   madeAt: string;

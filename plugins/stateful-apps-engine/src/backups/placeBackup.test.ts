@@ -56,7 +56,11 @@ describe.each(['random', 'pinned', 'none'] as const)('cluster ID: %s', id => {
     const { consul, backups, place } = lost();
     backUp(consul.accept(), backups);
     consul.loseAll({ index: 10 });
-    expect(backups.map(place)).toEqual(['expected', 'expected', 'other']);
+    expect(backups.map(place)).toEqual(
+      id === 'random'
+        ? ['expected', 'expected', 'other']
+        : ['expected', 'unknown', 'unknown'],
+    );
   });
 
   it('places an upload only by its ID or its checksum', () => {
@@ -80,10 +84,12 @@ describe.each(['random', 'pinned', 'none'] as const)('cluster ID: %s', id => {
     expect(expiredBackups(backups, policy, now)).not.toContain(good);
   });
 
-  it('brings no loss back with the data that was accepted', () => {
+  it('calls the accepted data no loss, and asks if no ID names it', () => {
     const { consul, backups, empty } = lost();
     backUp(consul.accept(), backups);
-    expect(lossAfterRestore(empty, backups, factsOf(consul))).toEqual({});
+    expect(lossAfterRestore(empty, backups, factsOf(consul)).holds).toBe(
+      id === 'random' ? undefined : 'unknown',
+    );
   });
 });
 
@@ -104,7 +110,12 @@ it('still expects the lost ID after an undo', () => {
   consul.restore(original).observe().restore(empty).observe();
   const inputs = consul.inputs();
   const setUid = inputs.statefulSet.uid;
-  inputs.emptied = { setUid, at: inputs.now, lostClusterId: 'original' };
+  inputs.emptied = {
+    setUid,
+    at: inputs.now,
+    lostClusterId: 'original',
+    bringsLoss: true,
+  };
   consul.record = nextRaftRecord(consul.record, inputs);
   expect(consul.observe().verdict().reason).toBe('RecreatedEmpty');
   expect(consul.restore(original).observe().verdict().reason).toBe('Healthy');

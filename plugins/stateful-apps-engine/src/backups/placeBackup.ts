@@ -138,7 +138,10 @@ export function placeBackup(
   // The annotation has whole seconds, and a restore's backup can follow it within one.
   const at = new Date(Date.parse(newest.createdAt) + 1_000).toISOString();
   if (isLossAccepted({ at }, facts)) return 'unknown';
-  return source.afterLossAt === newest.afterLossAt ? 'expected' : 'other';
+  const hasName = source.afterLossAt === newest.afterLossAt;
+  // A restore by hand changes the data, but not its name.
+  if (source.isDuringLoss) return hasName ? 'unknown' : 'other';
+  return hasName ? 'expected' : 'unknown';
 }
 
 /** What a restore of the whole backup does to the app's loss, as its plan stores it. */
@@ -154,12 +157,9 @@ export function lossAfterRestore(
   const lacksExpected =
     isOpen || (backup.lostClusterId ?? clusterId?.id) === clusterId?.id;
   const isLacking = holds === 'other' || (holds === 'unknown' && !isOpen);
-  return {
-    ...(isOpen && { holds }),
-    ...(backup.isDuringLoss &&
-      isLacking &&
-      lacksExpected && { isDuringLoss: true, lostClusterId: clusterId?.id }),
-  };
+  if (backup.isDuringLoss && isLacking && lacksExpected)
+    return { holds, isDuringLoss: true, lostClusterId: clusterId?.id };
+  return isOpen ? { holds } : {};
 }
 
 /**

@@ -1,26 +1,24 @@
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 
 export interface Step {
-  type: (typeof LossStory.STEPS)[number] | 'repair';
+  type:
+    | 'write'
+    | 'back-up'
+    | 'lose'
+    | 'restore'
+    | 'offer'
+    | 'upload'
+    | 'undo'
+    | 'accept'
+    | 'restart'
+    | 'fail-lists'
+    | 'repair';
   /** Selects a backup, counted from the oldest. */
   position: number;
 }
 
 /** Plays losses and restores on the practice cluster, and knows which data Consul and each backup hold. */
 export class LossStory {
-  static readonly STEPS = [
-    'write',
-    'back-up',
-    'lose',
-    'restore',
-    'offer',
-    'upload',
-    'undo',
-    'accept',
-    'restart',
-    'fail-lists',
-  ] as const;
-
   /** The broken invariants, each with the steps before it. */
   readonly faults = new Set<string>();
   readonly #played: string[] = [];

@@ -52,7 +52,7 @@ function describeOpenLoss(
   { plan: { backup } }: RepairRun,
   inputs: AppInputs | undefined,
 ): string | undefined {
-  if (bringsLossBack(backup)) return STILL_LOST;
+  if (bringsLossBack(backup) && backup?.holds !== 'unknown') return STILL_LOST;
   return (
     backup && inputs?.raft?.lost && LOSS_STAYS[placeRestored(backup, inputs)]
   );

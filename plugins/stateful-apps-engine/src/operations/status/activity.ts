@@ -68,7 +68,8 @@ export function selectRuns(runs: readonly RepairRun[]): Activity {
 export function emptiedByRestore({ latest }: Activity): AppInputs['emptied'] {
   const { backup } = latest?.plan ?? {};
   const isDoubtful = backup?.holds === 'unknown';
-  if (!latest || !(isDoubtful || bringsLossBack(backup))) return undefined;
+  const bringsLoss = bringsLossBack(backup);
+  if (!latest || !(isDoubtful || bringsLoss)) return undefined;
   const step = stepOf(latest, 'restore-backup');
   return step?.outcome === 'done' && step.endedAt
     ? {
@@ -76,6 +77,7 @@ export function emptiedByRestore({ latest }: Activity): AppInputs['emptied'] {
         at: step.endedAt,
         lostClusterId: backup?.lostClusterId,
         isDoubtful,
+        bringsLoss,
       }
     : undefined;
 }

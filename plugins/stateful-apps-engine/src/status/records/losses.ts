@@ -56,9 +56,9 @@ export function withRestoredLoss(
     setUid,
     at: emptiedAt,
     lostClusterId: id,
-    isDoubtful,
+    bringsLoss,
   } = inputs.emptied ?? {};
-  if (isDoubtful || setUid !== appUidOf(inputs.statefulSet)) return record;
+  if (!bringsLoss || setUid !== appUidOf(inputs.statefulSet)) return record;
   if (!emptiedAt || emptiedAt === record.emptiedAt) return record;
   if (totalLossOf(record)) return { ...record, emptiedAt };
   // The recorded ID can be that of either data, so the plan names the lost data.

@@ -27,6 +27,7 @@ export class ConsulModel {
   /** Changes each probe before the backend gets it. */
   distort: (probe: ConsulProbe, ordinal: number) => void = () => {};
   rebuilt?: AppInputs['rebuild'];
+  emptied?: AppInputs['emptied'];
   #ms = Date.parse(BASE.now);
   #count = 0;
   #acceptedAt?: string;
@@ -147,6 +148,7 @@ export class ConsulModel {
         pods.map(({ uid }, ordinal) => [uid, this.#probe(ordinal, uid, now)]),
       ),
       rebuild: this.rebuilt,
+      emptied: this.emptied,
     };
   }
 
