@@ -74,6 +74,8 @@ export interface ClusterStore {
   claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[];
   /** PVCs with the StatefulSet's name and labels, from a template that no StatefulSet has now. */
   formerClaimsOf(set: StatefulSetFacts): ClaimFacts[];
+  /** PVCs of the Helm release in the StatefulSet's selector that no StatefulSet uses. */
+  releaseClaimsOf(set: StatefulSetFacts): ClaimFacts[];
   /** The PVCs of the pod that `copy-snapshot` created. */
   copyClaimsOf(set: StatefulSetFacts): ClaimFacts[];
   /**

@@ -20,6 +20,7 @@ export const ADVICE_SEVERITIES: readonly AdviceSeverity[] = [
 export const ADVICE_REASONS = [
   'ManagedBySource',
   'VolumeLost',
+  'ClaimLeftBehind',
   'CertificateExpires',
   'RecoveryBlocked',
   'NoPersistence',

@@ -28,6 +28,7 @@ import {
   singleCopies,
   slotsWithData,
 } from '../status/losses/copies';
+import { openLossOf } from '../status/losses/openLoss';
 import { protectionOf } from '../protection/protectionOf';
 import { declaredTool } from '../protection/sources/snapscheduler';
 import { adviseRecreation } from '../status/source/adviseRecreation';
@@ -46,6 +47,7 @@ import {
   noReadinessProbe,
   notKeptApart,
 } from './checks/availability';
+import { claimLeftBehind } from './checks/claimLeftBehind';
 import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
 import { disruptionBudgetBlocks } from './checks/disruptionBudgetBlocks';
 import { fewCopies } from './checks/fewCopies';
@@ -117,6 +119,7 @@ function createAdviceCase(context: AssessContext): AdviceCase {
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
   volumeLost,
+  claimLeftBehind,
   certificateExpires,
   recoveryBlocked,
   noPersistence,
@@ -225,7 +228,10 @@ export function overviewOf(
     isAccepted || tool || subject.consul?.snapshotAgent
       ? undefined
       : singleCopies(context);
-  const copies = lastingCopies(context);
+  // The replicas of an app that has lost data still copy each other, but not that data.
+  const loss = openLossOf(context);
+  const copies = loss ? 0 : lastingCopies(context);
+  const description = isOpaque(context.set) && describeApp(context);
   const kept = context.slots.length === 0 ? slotsWithData(context) : [];
   return {
     advice,
@@ -234,7 +240,7 @@ export function overviewOf(
     ...(single?.isCertain && { hasSingleCopy: true }),
     ...(single?.isCertain === false && { hasUnknownCopies: true }),
     ...(tool && { hasBackupTool: true }),
-    ...(isOpaque(context.set) && { description: describeApp(context) }),
+    ...(description && !(loss && description.data) && { description }),
     ...(copies > 1 && { copies }),
     ...(kept.length > 0 && {
       keptStorage: dataSurvival(

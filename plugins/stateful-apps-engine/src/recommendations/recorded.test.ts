@@ -11,9 +11,9 @@ type Trap =
   | 'CannotRejoin'
   | 'RetentionDeletesData';
 
-/** A recorded cluster and the expected sentence for each reason. The NATS module has those of `FewCopies`. */
+/** A recorded cluster and the expected sentence for each reason. The NATS module has those of `FewCopies`, and the backend those of `ClaimLeftBehind`. */
 const RECORDED: Record<
-  Exclude<AdviceReason, Trap | 'FewCopies'>,
+  Exclude<AdviceReason, Trap | 'FewCopies' | 'ClaimLeftBehind'>,
   [FixtureName, string]
 > = {
   ManagedBySource: [

@@ -16,7 +16,7 @@ import { ClusterStore, Labels } from '../types';
 import { EventLog } from './EventLog';
 import { claimPrefixesOf, objectKey } from './keys';
 import { Index } from './ObjectIndex';
-import { stemKey, StoreIndexes } from './StoreIndexes';
+import { releaseKeys, stemKey, StoreIndexes } from './StoreIndexes';
 import { isTemporaryPodOf } from './temporaryPodNames';
 
 type Facts = FactsByResource[ResourceName];
@@ -106,19 +106,22 @@ export class DefaultClusterStore implements ClusterStore {
   }
 
   formerClaimsOf(set: StatefulSetFacts): ClaimFacts[] {
-    const { claimsBySetName, setsByClaimStem, setsByClaim, podsByClaim } =
-      this.indexes;
+    const { claimsBySetName, podsByClaim } = this.indexes;
     const { namespace } = set;
     return claimsBySetName
       .get(objectKey(namespace, set.name))
       .filter(
-        ({ name, labels }) =>
-          setsByClaimStem.get(stemKey(namespace, name)).length === 0 &&
-          [setsByClaim, podsByClaim].every(
-            it => it.get(objectKey(namespace, name)).length === 0,
-          ) &&
-          matchesLabels(set, labels),
+        it =>
+          this.#hasNoSet(it) &&
+          podsByClaim.count(objectKey(namespace, it.name)) === 0 &&
+          matchesLabels(set, it.labels),
       );
+  }
+
+  releaseClaimsOf({ namespace, matchLabels }: StatefulSetFacts): ClaimFacts[] {
+    return releaseKeys(namespace, matchLabels)
+      .flatMap(key => this.indexes.claimsByRelease.get(key))
+      .filter(it => this.#hasNoSet(it));
   }
 
   copyClaimsOf({ namespace, name }: StatefulSetFacts): ClaimFacts[] {
@@ -216,6 +219,14 @@ export class DefaultClusterStore implements ClusterStore {
     this.#objects(resource).delete(facts.uid);
     this.#names(resource).delete(objectKey(facts.namespace, facts.name));
     for (const index of this.indexes.of(resource)) index.remove(facts);
+  }
+
+  #hasNoSet({ namespace, name }: ClaimFacts): boolean {
+    const { setsByClaimStem, setsByClaim } = this.indexes;
+    return (
+      setsByClaimStem.count(stemKey(namespace, name)) === 0 &&
+      setsByClaim.count(objectKey(namespace, name)) === 0
+    );
   }
 
   #noteChange(resource: ResourceName, { namespace }: Facts): void {

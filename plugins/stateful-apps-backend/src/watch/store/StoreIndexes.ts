@@ -11,6 +11,7 @@ import {
   PersistentVolumeFacts,
   PodFacts,
   PodVolumeFacts,
+  releaseOf,
   ServiceFacts,
   SnapshotContentFacts,
   StatefulSetFacts,
@@ -19,6 +20,7 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { setNameOfClaim } from '@stateful-apps/engine/status';
+import { Labels } from '../types';
 import { claimPrefixesOf, objectKey } from './keys';
 import { LabelIndex } from './LabelIndex';
 import { Index } from './ObjectIndex';
@@ -68,6 +70,9 @@ export class StoreIndexes {
     const name = setNameOfClaim(claim);
     return name ? [objectKey(claim.namespace, name)] : [];
   });
+  readonly claimsByRelease = new Index<ClaimFacts>(claim =>
+    releaseKeys(claim.namespace, claim.labels),
+  );
   readonly claimsByCopiedApp = new Index<ClaimFacts>(claim => {
     const app = copiedAppOf(claim);
     return app ? [objectKey(claim.namespace, app)] : [];
@@ -134,6 +139,7 @@ export class StoreIndexes {
         return [
           this.claimsByStem,
           this.claimsBySetName,
+          this.claimsByRelease,
           this.claimsByCopiedApp,
         ];
       case 'persistentvolumes':
@@ -179,6 +185,15 @@ function claimKeys(
 ): string[] {
   const names = new Set(volumes.flatMap(({ claimName }) => claimName ?? []));
   return [...names].map(name => objectKey(namespace, name));
+}
+
+/** The key of the Helm release that these labels name, if they do. */
+export function releaseKeys(
+  namespace: string | undefined,
+  labels: Labels,
+): string[] {
+  const release = releaseOf(labels);
+  return release ? [objectKey(namespace, release)] : [];
 }
 
 /** `data-consul` of `data-consul-0`, also if a restore has set that PVC aside. `undefined` without an ordinal. */

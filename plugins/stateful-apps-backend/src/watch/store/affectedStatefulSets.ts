@@ -6,16 +6,19 @@ import {
   copiedAppOf,
   FactsByResource,
   isGlob,
+  matchesLabels,
   NodeFacts,
   originOfClaim,
   parseAsideClaim,
   PodFacts,
+  releaseOf,
   statedName,
   StatefulSetFacts,
   VeleroRecordFacts,
   VeleroScope,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { maySelect, setNameOfClaim } from '@stateful-apps/engine/status';
+import { Labels } from '../types';
 import { DefaultClusterStore } from './DefaultClusterStore';
 import { objectKey } from './keys';
 import { claimStem } from './StoreIndexes';
@@ -29,7 +32,10 @@ type Finders = {
 };
 
 const FINDERS: Finders = {
-  statefulsets: (_, set) => [set.uid],
+  statefulsets: (store, set) => [
+    set.uid,
+    ...bySuccession(store, set.namespace, set.matchLabels),
+  ],
 
   controllerrevisions: (_, { owner }) =>
     owner?.kind === 'StatefulSet' ? [owner.uid] : [],
@@ -51,6 +57,9 @@ const FINDERS: Finders = {
     return [
       ...(namesake ? [namesake.uid] : users),
       ...byDumpClaim(store, claim),
+      ...(users.length === 0
+        ? bySuccession(store, claim.namespace, claim.labels)
+        : []),
     ];
   },
 
@@ -145,6 +154,20 @@ export function affectedStatefulSets<R extends ResourceName>(
 /** The name of the CronJob that an app's annotation names. */
 export function backupCronJobOf(set: StatefulSetFacts): string | undefined {
   return statedName(set.annotations[ANNOTATION_BACKUP_CRONJOB])?.toLowerCase();
+}
+
+/** The StatefulSets of a Helm release to which a renamed one with these labels may leave its PVCs. */
+function bySuccession(
+  store: DefaultClusterStore,
+  namespace: string | undefined,
+  labels: Labels,
+): string[] {
+  if (!releaseOf(labels)) return [];
+  return uidsOf(
+    store.indexes.setsByNamespace
+      .near(namespace ?? '', labels)
+      .filter(set => matchesLabels(set, labels)),
+  );
 }
 
 /** The apps whose CronJob writes to a PVC. */

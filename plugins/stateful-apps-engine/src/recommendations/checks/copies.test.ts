@@ -105,6 +105,18 @@ describe('VolumeLost', () => {
     );
   });
 
+  it('is the only account of the data while it is open', () => {
+    lose({}, [], patroniApp);
+    expect(overviewOf(app)).toMatchObject({
+      copies: 3,
+      description: { data: { value: 'all' } },
+    });
+    lose({}, [0, 1, 2], patroniApp);
+    expect(find('VolumeLost')).toBeDefined();
+    const { copies, description } = overviewOf(app);
+    expect([copies, description]).toEqual([undefined, undefined]);
+  });
+
   it('comes before an app at zero starts empty', () => {
     app.statefulSet.replicas = 0;
     Object.assign(app, { pods: [], claims: [] });
