@@ -226,9 +226,7 @@ describe('nextTimeline', () => {
       ({ claims }) => {
         Object.assign(claims[0], { uid: 'new', volumeName: 'pvc-2' });
       },
-      [
-        'ClaimBound: PVC www-web-0 is bound to volume pvc-2. It was recreated, and does not have the data of the previous PVC.',
-      ],
+      ['ClaimBound: PVC www-web-0 is bound to volume pvc-2. It was recreated.'],
     ],
     [
       'a deleted PVC',

@@ -14,7 +14,7 @@ const CLAIMS: Partial<
   Record<NonNullable<IdentityView['replaced']>['claim'], string>
 > = {
   same: ' It has the same PVCs as the previous pod.',
-  new: ' It also has a new PVC, without the data of the old PVC.',
+  new: ' It also has a new PVC.',
   none: ' It has no PVCs, so the data of the previous pod is gone.',
 };
 
