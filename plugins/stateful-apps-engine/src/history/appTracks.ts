@@ -91,7 +91,10 @@ export const verdictTrack: Track = {
       return undefined;
     if (view.verdict.state !== 'unknown') return new Map([[STATE, value]]);
     const since = before(UNKNOWN_SINCE) ?? inputs.now;
-    const lasts = Date.parse(inputs.now) - Date.parse(since) >= UNKNOWN_MS;
+    // A question about the data is no gap in the facts, however soon it is answered.
+    const lasts =
+      view.verdict.reason === 'VolumeUnconfirmed' ||
+      Date.parse(inputs.now) - Date.parse(since) >= UNKNOWN_MS;
     return new Map([
       [STATE, lasts ? value : undefined],
       [UNKNOWN_SINCE, since],

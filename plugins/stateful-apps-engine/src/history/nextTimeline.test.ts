@@ -324,6 +324,17 @@ describe('nextTimeline', () => {
     expect(rest).toEqual([]);
   });
 
+  it('records a question about the data at once', () => {
+    const inputs = at(0, 'web-two-identities');
+    const view = assessApp(inputs, 1);
+    const { marks } = nextTimeline(new Map(), inputs, view);
+    const asked = { state: 'unknown', reason: 'VolumeUnconfirmed' };
+    Object.assign(view.verdict, asked);
+    expect(nextTimeline(marks, inputs, view).changes).toMatchObject([
+      { entry: asked },
+    ]);
+  });
+
   it('records an unknown status only if it lasts, and backdates it', () => {
     const timeline = recorder();
     const lose = ({ freshness }: AppInputs) => {
