@@ -10,6 +10,12 @@ import { namedClaim, orderedQuorum, scheduledQuorum } from './charts';
 import { hooksLimited, namespaceDeletedInSwap } from './hooks';
 import { cancelled, killed } from './interruptions';
 import { keptApart, misplaced } from './keptApart';
+import { lostTwice } from './lostTwice';
+import {
+  dataDirectoryMoved,
+  staticVolume,
+  volumeMigrated,
+} from './otherVolumes';
 import { OwnedApp, OwnersBackend } from './OwnedApp';
 import { nodeLost, rowsRestored } from './postgres';
 
@@ -24,6 +30,12 @@ const ROUNDS: Rounds = [
     apart: keptApart,
     named: namedClaim,
     cancelled,
+  },
+  {
+    twice: lostTwice,
+    static: staticVolume,
+    pgdata: dataDirectoryMoved,
+    moved: volumeMigrated,
   },
   { hooks: hooksLimited },
   { abandoned: namespaceDeletedInSwap },
