@@ -293,6 +293,8 @@ export interface AppInputs extends ToolInputs, SharedFacts {
     lostClusterId?: string;
     /** Set if the backup may have the lost data. */
     isDoubtful?: boolean;
+    /** Whether the restore opens a loss, if none is open. */
+    bringsLoss: boolean;
   };
   /** The replicas whose data an approved operation gave up, with the time of the approval. */
   discarded?: ReadonlyArray<{ replica: string; at: string }>;

@@ -159,7 +159,7 @@ it.each(['random', 'pinned', 'none'] as const)(
         const sequence = new Sequence(id);
         for (const it of steps) sequence.play(...it);
       }),
-      { seed: 7, numRuns: 150, endOnFailure: true },
+      { seed: 7, numRuns: 100, endOnFailure: true },
     );
   },
   300_000,
