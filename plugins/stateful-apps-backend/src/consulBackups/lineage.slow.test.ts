@@ -9,14 +9,14 @@ const stepsOf = (text: string): Step[] =>
     return { type, position: Number(position) } as Step;
   });
 
-async function play(steps: Step[], hasId: boolean): Promise<void> {
+async function play(steps: Step[], hasId: boolean): Promise<string[]> {
   const story = await LossStory.start({ hasId });
   try {
     for (const step of steps) await story.play(step);
   } finally {
     await story.stage.stop();
   }
-  expect([...story.faults]).toEqual([]);
+  return [...story.faults];
 }
 
 it.each([
@@ -25,5 +25,5 @@ it.each([
   ['an acceptance', true, 'lose write back-up accept restore:1 lose restore:0'],
   ['an upload', false, 'lose upload restore:-1 lose offer'],
 ])('follows the data through %s (cluster ID: %s)', (_, hasId, text) =>
-  play(stepsOf(text), hasId),
+  expect(play(stepsOf(text), hasId)).resolves.toEqual([]),
 );

@@ -66,7 +66,10 @@ class Sequence {
     const expired = expiredBackups(backups, POLICY, Date.parse(inputs.now));
     this.#backups = backups.filter(it => !expired.includes(it));
     const has = it => it.data === this.#expected && it.trigger !== 'upload';
-    expect(this.#backups.some(has)).toBe(backups.some(has));
+    if (backups.some(has) && !this.#backups.some(has))
+      throw new Error(
+        'Retention deleted the last backup of the expected data.',
+      );
   }
 
   #restore(source: any): void {
@@ -157,7 +160,8 @@ it.each(['random', 'pinned', 'none'] as const)(
     await fc.assert(
       fc.property(fc.array(step, { maxLength: 14, size: 'max' }), steps => {
         const sequence = new Sequence(id);
-        for (const it of steps) sequence.play(...it);
+        for (const it of steps)
+          expect(() => sequence.play(...it)).not.toThrow();
       }),
       { seed: 7, numRuns: 100, endOnFailure: true },
     );

@@ -123,7 +123,7 @@ export class LossStory {
   async #restore(backup: string | undefined): Promise<void> {
     if (!backup) return;
     const run = await this.stage.repair({ repair: 'restore', backup });
-    expect(run.state).toBe('done');
+    if (run.state !== 'done') throw new Error(run.why);
     this.#safetyBackup = run.safetyBackup;
     this.#noteBackup(run.safetyBackup);
     const { data, lacks } = this.#held.get(backup)!;
