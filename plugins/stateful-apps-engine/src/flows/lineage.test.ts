@@ -140,6 +140,27 @@ describe('two losses in a row', () => {
   });
 });
 
+it('offers the data since a scale-up, and not what the scale-down gave up', () => {
+  const app = new RestoredApp(2, 'independent');
+  app.snapshot();
+  app.scale(1);
+  app.lose('data-db-1');
+  app.scale(2);
+  expect(app.view().loss).toBeUndefined();
+  const later = app.snapshot();
+  app.lose('data-db-1');
+  expect(offerOf(app.view())).toBe(later);
+});
+
+it('offers the newest set if all copies are lost, although one had been lost before', () => {
+  const app = new RestoredApp(2, 'primary');
+  app.snapshot();
+  app.lose('data-db-1');
+  const later = app.snapshot();
+  app.lose(PVC, 'data-db-1');
+  expect(offerOf(app.view())).toBe(later);
+});
+
 it('reports an empty static volume, and PVCs that all have new ordinals', () => {
   expect(viewOf(rebound()).verdict.reason).toBe('VolumeLost');
   const startingAt = (start: number, replicas: number) => {

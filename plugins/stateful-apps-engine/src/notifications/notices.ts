@@ -92,7 +92,7 @@ function describeLoss(
 ): Notice | undefined {
   const name = formatAppName(ref);
   const { at = '', earlierAt = '', warning, question } = loss ?? {};
-  if (question)
+  if (question && verdict.reason !== 'OperationRunning')
     return {
       title: `${name} may have lost its data`,
       description: `${question.text} Answer on the app's tab.`,

@@ -14,7 +14,6 @@ import { nextDowntime, OverdueOutage } from './checks/app/downtime';
 import { AppCase } from './checks/AppCheck';
 import { assessIdentity } from './checks/assessIdentity';
 import { assessVerdict } from './checks/assessVerdict';
-import { markLostVolumes } from './checks/identity/checkData';
 import { IdentityCase, IdentityVerdict } from './checks/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
 import { knownCertificate } from './consul/certificates';
@@ -24,6 +23,7 @@ import { hasData, isLive } from './contextQueries';
 import { createContext } from './createContext';
 import { knownAsOf } from './history/knownAsOf';
 import { lossBefore } from './losses/findLosses';
+import { markLosses } from './losses/markLosses';
 import { assessMembers } from './members/assessMembers';
 import { apartView } from './placement/placement';
 import { openLossOf } from './losses/openLoss';
@@ -171,7 +171,7 @@ export function assessWithClock(
       name,
       role,
       dns: dnsView(context, slot),
-      volumes: markLostVolumes(context, slot, volumeViews(context, slot)),
+      volumes: volumeViews(context, slot),
     };
     const place = placeView(context, pod);
     const waitsFor = rollout.waitsFor.get(ordinal);
@@ -228,7 +228,7 @@ export function assessWithClock(
       outage,
     }),
     set: setView(context, rollout),
-    identities: identities.map(item => item.view),
+    identities: identities.map(item => markLosses(context, item.view)),
     otherMembers: consul?.others ?? [],
     leftoverClaims: leftoverClaims(context, context.inputs.formerClaims),
     settings: context.set.app.settings,

@@ -274,7 +274,7 @@ function affectedReplicas(
   return { replaced, swapped, stopped };
 }
 
-/** The reasons that expanding or adding PVCs causes. */
+/** The reasons that expanding, adding or restoring PVCs causes. */
 function storageReasons(
   run: RepairRun,
   { replicas }: Assessment,
@@ -284,6 +284,8 @@ function storageReasons(
     reasons.push('VolumeResizing');
     if (stepOf(run, 'delete-pods')) reasons.push('VolumeResizePending');
   }
+  // A restore labels its PVC only after that is bound.
+  if (stepOf(run, 'swap-volumes')?.startedAt) reasons.push('VolumeUnconfirmed');
   // The controller cannot update a pod that predates its PVC template.
   if (
     operationOf(run.request).addsClaimTemplate &&

@@ -7,7 +7,6 @@ import { checkJoin, checkLeftData, checkName } from './consul/join';
 import { checkMember } from './consul/member';
 import { withRejoinAge } from './consul/rejoinAge';
 import { checkBlockedCreation } from './failedUpdate';
-import { checkData } from './identity/checkData';
 import { checkPage } from './identity/checkPage';
 import { checkContainers } from './identity/containers';
 import { checkMisplaced, checkMounts } from './identity/mounts';
@@ -146,7 +145,6 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkMember,
   checkMemberReport,
   checkVolumeTerminating,
-  checkData,
   checkVolumeSpace,
 ];
 

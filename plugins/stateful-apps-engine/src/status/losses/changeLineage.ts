@@ -15,7 +15,6 @@ import {
   accepted,
   dataAt,
   dataOfSnapshot,
-  isOpen,
   VolumeLineage,
   presentOf,
 } from './spans';
@@ -139,12 +138,15 @@ function moved(
   if (data === before.data) return next;
   const state = stateAfter(context, lineage);
   if (data === lineage.expected || state === 'ended') return accepted(next);
-  const earlier = isOpen(lineage) ? lineage.loss : undefined;
+  // Nobody was told of what scaling took, so the data since then is what is lost.
+  const { loss } = lineage;
+  const earlier = loss?.state === 'open' ? loss : undefined;
   return {
     ...next,
+    expected: earlier ? lineage.expected : before.data,
     loss: {
       ...withEarlierAcceptance({ at }, inputs),
-      state: earlier?.state === 'open' ? 'open' : state,
+      state: earlier ? 'open' : state,
       since: earlier?.since ?? at,
       dumpAt: earlier?.dumpAt,
       formerName: name === lineage.name ? earlier?.formerName : lineage.name,

@@ -40,6 +40,16 @@ function firstToRestore(
   return saved.find(it => newest.some(({ claim }) => claim === it.claim));
 }
 
+/** A replica that was emptied before has had the time to copy the others, so their later set has more of the data. */
+function decisive(context: AssessContext, losses: readonly Loss[]) {
+  const firstTime = losses.filter(
+    it => it.snapshot && (it.since ?? it.at) === it.at,
+  );
+  return appearsToReplicate(context) && firstTime.length > 0
+    ? firstTime
+    : losses;
+}
+
 /** Each replica gets its own snapshot, unless they copy each other. */
 function restores(
   context: AssessContext,
@@ -117,7 +127,9 @@ export function describeLosses(
     losses.flatMap(it => (it.isGone !== exists && !it.change ? it.name : [])),
   );
   // Storage that keeps a snapshot with its volume still shows it as ready.
-  const saved = newestFirst(losses.flatMap(it => it.snapshot ?? []))
+  const saved = newestFirst(
+    decisive(context, losses).flatMap(it => it.snapshot ?? []),
+  )
     .filter(it => snapshotStorage(context, it).survives.pvc.answer !== 'no')
     .filter(() => !whyNeverRestored(context.set))
     .reverse();

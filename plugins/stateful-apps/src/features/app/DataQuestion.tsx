@@ -25,6 +25,8 @@ export function DataQuestion(props: {
     async (hasData: boolean) => api.acceptLoss?.(view.ref, { at, hasData }),
     [api, view.ref, at],
   );
+  // A restore answers the question itself.
+  if (view.verdict.reason === 'OperationRunning') return null;
   return (
     <div>
       {view.verdict.reason !== 'VolumeUnconfirmed' && (
