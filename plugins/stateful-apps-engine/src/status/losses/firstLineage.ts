@@ -67,12 +67,14 @@ export function withEarlierData(
       it.claim === lineage.name &&
       Date.parse(it.takenAt ?? '') < Date.parse(only.from!),
   );
-  const replaced = inputs.history.flatMap(({ from, to }) =>
-    Object.keys(to.claimUids)
-      .filter(it => to.claimUids[it] === lineage.uid)
-      .filter(it => (from.claimUids[it] ?? lineage.uid) !== lineage.uid)
-      .map(it => ({ uid: from.claimUids[it], ...from })),
-  )[0];
+  const replaced = inputs.history
+    .flatMap(({ from, to }) =>
+      Object.keys(to.claimUids)
+        .filter(it => to.claimUids[it] === lineage.uid)
+        .filter(it => (from.claimUids[it] ?? lineage.uid) !== lineage.uid)
+        .map(it => ({ uid: from.claimUids[it], ...from })),
+    )
+    .at(0);
   const isRecreated = (former?.setUid ?? set.uid) !== set.uid;
   const hadData =
     older.length > 0 ||
@@ -95,7 +97,7 @@ export function withEarlierData(
     since,
     formerName: former?.name,
     formerCreatedAt: former?.createdAt,
-    ...(isRecreated && !replaced && { isRecreated: true }),
+    isRecreated: isRecreated && !replaced ? true : undefined,
   };
   const spans = [
     { data: EARLIER, claimUid: former?.uid ?? replaced?.uid },
