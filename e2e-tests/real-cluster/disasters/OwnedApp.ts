@@ -23,6 +23,8 @@ export interface OwnersBackend {
   pid(): number;
   /** Kills the process, and starts another on the same database. */
   crash(): Promise<void>;
+  /** Kills the process, runs `meanwhile`, and starts another that knows the cluster only by this name. */
+  reconnectAs(cluster: string, meanwhile: () => Promise<void>): Promise<void>;
   /** Replaces a text in the stored plans. */
   editPlans(from: string, to: string): Promise<void>;
 }

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CLUSTER } from '../backend/settings';
@@ -6,6 +6,7 @@ import { allowChangingVolumes } from '../cluster/accounts';
 import { missingStorage } from '../cluster/prerequisites';
 import { Skip } from '../Report';
 import { Run } from '../Run';
+import { eventually } from '../settle';
 import { namedClaim, orderedQuorum, scheduledQuorum } from './charts';
 import { hooksLimited, namespaceDeletedInSwap } from './hooks';
 import { cancelled, killed } from './interruptions';
@@ -76,6 +77,17 @@ export async function playAsOwner(
       process.kill(current.pid, 'SIGKILL');
       current = await start();
       backend.api = await current.api.forGuest();
+    },
+    async reconnectAs(cluster, meanwhile) {
+      process.kill(current.pid, 'SIGKILL');
+      await meanwhile();
+      const config = await readFile(current.configFile, 'utf8');
+      await writeFile(
+        current.configFile,
+        config.replaceAll(`name: ${CLUSTER}\n`, `name: ${cluster}\n`),
+      );
+      await current.restart();
+      backend.api = await eventually(300_000, () => current.api.forGuest());
     },
     async editPlans(from, to) {
       const { DatabaseSync } = await import('node:sqlite');

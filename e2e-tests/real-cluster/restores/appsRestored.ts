@@ -7,6 +7,7 @@ import { withSnapshotClass } from '../protection/snapshotClass';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { namespaceRestored } from './deletedNamespace';
+import { clusterLost } from './lostCluster';
 import { scaledDown, scaledUp } from './scaledPatroni';
 import { restoredWithoutBackstage } from './withoutBackstage';
 
@@ -67,6 +68,8 @@ export async function appsRestored(run: Run): Promise<void> {
           commands: setAsideByCommands,
           manual: restoredWithoutBackstage,
         },
+        // It changes the class and the cluster's name, so it runs alone and last.
+        { lost: clusterLost },
       ],
       [{ statefulApps: { snapshots: { enabled: true } } }],
     );
