@@ -35,17 +35,18 @@ const RESTRICTED = {
 
 const JQ_HELPERS = `def rule($kind; $name): {conditions: {groupResource: $kind, resourceNameRegex: "^\\($name)$"}};
   def merge($patch): {mergePatches: [{patchData: ($patch | tojson)}]};
-  def node($pvc): [.[0].items[].spec | select(any(.volumes[]?; .persistentVolumeClaim.claimName == $pvc)) | .nodeName][0];`;
+  def node($pvc): .[0].items | first((.[].spec | select(any(.volumes[]?; .persistentVolumeClaim.claimName == $pvc)) | .nodeName),
+    (.[].metadata | select(.name | endswith("-\\($lost[$pvc])")) | .annotations["${SNAPSHOT_KEYS.selectedNode}"]) | values) // null;`;
 
 /**
  * Velero creates an object even if a rule fails. So the first rule, which cannot
  * fail, gives every object a name that Kubernetes refuses. A lost PVC gets its
- * name back, and the node of its pod, which suits the replica's other volumes.
+ * name back, and the node of its pod or else of the replica's other volumes.
  */
 function claimRules(isEmpty: boolean): string {
   const source = isEmpty ? ', dataSource: null, dataSourceRef: null' : '';
   return `rule("{pods,persistentvolumeclaims}"; ".*") + merge({metadata: {name: "left out on purpose"}}),
-  ($lost[] as $pvc | rule("persistentvolumeclaims"; $pvc) + merge({metadata: {name: $pvc, annotations: {"${SNAPSHOT_KEYS.selectedNode}": node($pvc)}}, spec: {volumeName: null${source}}}))`;
+  (($lost | keys[]) as $pvc | rule("persistentvolumeclaims"; $pvc) + merge({metadata: {name: $pvc, annotations: {"${SNAPSHOT_KEYS.selectedNode}": node($pvc)}}, spec: {volumeName: null${source}}}))`;
 }
 
 /**
@@ -54,7 +55,7 @@ function claimRules(isEmpty: boolean): string {
  * a `downwardAPI` volume, so the pod's other volumes become such.
  */
 const POD_RULES = `rule("pods"; ".*") + merge({metadata: {annotations: null, finalizers: null}, spec: {containers: [], ephemeralContainers: null, serviceAccount: null, serviceAccountName: null, automountServiceAccountToken: false, affinity: {podAffinity: null}}}),
-  ([.[1].items[] | select(.spec.pod.namespace == $ns) | {pod: .spec.pod.name, name: .spec.volume, pvc: (.metadata.annotations["velero.io/pvc-name"] | if IN($lost[]) then . else null end)}]
+  ([.[1].items[] | select(.spec.pod.namespace == $ns) | {pod: .spec.pod.name, name: .spec.volume, pvc: (.metadata.annotations["velero.io/pvc-name"] | if IN($lost | keys[]) then . else null end)}]
   | group_by(.pod)[] | select(any(.pvc)) | "/spec/initContainers" as $init | rule("pods"; .[0].pod) + {patches: [
     {operation: "test", path: "\\($init)/0/name", value: "restore-wait"},
     {operation: "add", path: "\\($init)/0/securityContext", value: (${JSON.stringify(RESTRICTED)} | tojson)},
@@ -126,21 +127,24 @@ export function fillCommands(
   const [{ method }] = claims;
   const names = claims.map(it => it.name);
   const isFiles = method === 'files';
-  const lost = shellCommand`--arg ns "$ns" --argjson lost ${JSON.stringify(names)}`;
+  const [firstPod = ''] = scratch.claims.flatMap(it => it.pod ?? []);
+  const podOf = (it: LostVolume) => it.pod ?? firstPod;
+  const pods = Object.fromEntries(claims.map(it => [it.name, podOf(it)]));
+  const lost = shellCommand`--arg ns "$ns" --argjson lost ${JSON.stringify(pods)}`;
   const records = (kind: string) =>
     shellCommand`records=$(kubectl -n "$velero" get ${kind} -l velero.io/backup-uid=${backup.uid} -o json)`;
   const prepare = {
     files: [records('podvolumebackups')],
     mover: [
       records('datauploads'),
-      `snapshots=$(printf %s "$records" | jq -r ${lost} '[.items[].spec | select(.sourceNamespace == $ns and (.sourcePVC | IN($lost[]))) | .csiSnapshot.volumeSnapshot] | join(",")')`,
+      `snapshots=$(printf %s "$records" | jq -r ${lost} '[.items[].spec | select(.sourceNamespace == $ns and (.sourcePVC | in($lost))) | .csiSnapshot.volumeSnapshot] | join(",")')`,
     ],
     snapshot: [],
   }[method];
   const rules = [claimRules(method !== 'snapshot')];
   if (isFiles) rules.push(POD_RULES);
-  const replicas = groupBy([...scratch.claims], it => it.pod ?? '').filter(
-    group => group.some(it => it.method === method),
+  const replicas = groupBy([...scratch.claims], podOf).filter(group =>
+    group.some(it => it.method === method),
   );
   const bind = [
     ...names.map(
@@ -161,9 +165,9 @@ export function fillCommands(
     snapshot: `kubectl -n "$scratch" wait pvc "$pvc" --for='jsonpath={.spec.dataSource.kind}=VolumeSnapshot' --timeout=0`,
   }[method];
   return [
-    'restore=$scratch-$(date +%s); pods=$(kubectl -n "$ns" get pods -o json)',
+    'restore=$scratch-$(date +%s); live=$(kubectl -n "$ns" get pods,pvc -o json)',
     ...prepare,
-    `rules=$(printf %s "$pods"${isFiles ? ' "$records"' : ''} | jq -s ${lost} '${JQ_HELPERS}
+    `rules=$(printf %s "$live"${isFiles ? ' "$records"' : ''} | jq -s ${lost} '${JQ_HELPERS}
   {version: "v1", resourceModifierRules: [${rules.join(',\n  ')}]}')`,
     'kubectl -n "$velero" create configmap "$scratch" --from-literal=rules="$rules" --dry-run=client -o json | kubectl apply -f -',
     `${shellCommand`velero -n "$velero" restore create "$restore" --from-backup ${backup.name}`} --include-namespaces "$ns" --namespace-mappings "$ns:$scratch" --resource-modifier-configmap "$scratch" \\

@@ -29,7 +29,7 @@ kubectl() (
   case "$*" in $REFUSED) exit 1;; get*|wait*) ;; *) echo "$*" >>log;; esac
   file=$2.$n.$3
   case "$*" in
-    "get pods"*|"get podvolumebackups"*|"get datauploads"*|"get volumesnapshotcontents"*) cat "$2";;
+    "get pods"*|"get podvolumebackups"*|"get datauploads"*|"get volumesnapshotcontents"*) cat "$(echo "$2" | cut -d, -f1)";;
     get*)
       if [ ! -e "$file" ]; then case "$*" in *--ignore-not-found*) exit 0;; *) exit 1;; esac; fi
       for last; do :; done
@@ -104,6 +104,7 @@ beforeEach(() => {
     annotations: {
       'stateful-apps.io/filled': 'true',
       'pv.kubernetes.io/bind-completed': 'yes',
+      'kubectl.kubernetes.io/last-applied-configuration': '{}',
       'meta.helm.sh/release-name': 'db',
     },
   });
@@ -142,6 +143,20 @@ describe('the step that restores', () => {
       /--from-backup it's \$\(nightly\) .*shop:shop-restore-b1b2b3 --resource-modifier-configmap .*pod-name in \(db-0\)/,
     );
     expect(text('log')).toContain('annotate pvc data-db-0');
+  });
+
+  it("chooses the node of a stopped replica's other volume", () => {
+    const claim = (name: string) => ({
+      metadata: {
+        name,
+        annotations: {
+          'volume.kubernetes.io/selected-node': `node-of-${name}`,
+        },
+      },
+    });
+    put('pods', { items: [claim('logs-db-1'), claim('logs-db-0')] });
+    expect(run(0)).toBeUndefined();
+    expect(text('rules')).toContain('node-of-logs-db-0');
   });
 
   it('downloads only the lost PVC, and restores no pod', () => {
@@ -209,6 +224,10 @@ describe('the step that swaps', () => {
 
   it.each([
     ['is not restored', () => putClaim(SCRATCH, 'restored', {})],
+    [
+      'is not restored',
+      () => rmSync(join(directory, `pvc.${SCRATCH}.data-db-0`)),
+    ],
     ['has changed', () => putClaim('shop', 'newer', { uid: 'another' })],
   ])('changes nothing if the PVC %s', (message, prepare) => {
     prepare();

@@ -46,14 +46,14 @@ const FREE_NAME = `taken=$(kubectl get namespace "$scratch" --ignore-not-found -
  */
 const SWAP_FUNCTIONS = `field() { kubectl -n "$1" get pvc "$2" --ignore-not-found -o "jsonpath={$3}"; }
 check() {
-  kubectl -n "$scratch" get pvc "$1" -o json | jq -e '.metadata.annotations["${FILLED}"]' >/dev/null || fail "$1 is not restored yet."
+  [ "$(kubectl -n "$scratch" get pvc "$1" -o json | jq -r '.metadata.annotations["${FILLED}"]')" = true ] || fail "$1 is not restored yet."
   new=$(field "$scratch" "$1" .spec.volumeName); old=$(field "$ns" "$1" .spec.volumeName); uid=$(field "$ns" "$1" .metadata.uid)
   [ "$old" != "$new" ] || old=
   [ -z "$old" ] || [ "$uid" = "$2" ] || fail "$1 has changed. Reload the page for new steps."
 }
 copy() {
   kubectl -n "$1" get pvc "$2" -o json | jq --arg ns "$ns" --arg name "$3" 'def drop($keys): . // {} | with_entries(select(.key | test($keys) | not));
-    '"$4"' | .metadata |= {namespace: $ns, name: $name, labels: (.labels | drop("velero.io/|last-restore")), annotations: (.annotations | drop("velero.io/|^(pv|volume)[.]|/filled"))}
+    '"$4"' | .metadata |= {namespace: $ns, name: $name, labels: (.labels | drop("velero.io/|last-restore")), annotations: (.annotations | drop("velero.io/|^(pv|volume|kubectl)[.]|/filled"))}
     | del(.status, .spec.selector, .spec.dataSource, .spec.dataSourceRef)' | kubectl create -f -
 }
 give() {
