@@ -214,6 +214,10 @@ it('lists the sets while the cluster is unreachable, also after a restart', asyn
   expect(lost).toMatchObject([
     { reason: 'unreachable', retained: { items: [{ name: 'first' }] } },
   ]);
+  const { notLive } = (await driver.api('')).body;
+  expect(notLive).toContainEqual(
+    expect.objectContaining({ resource: 'statefulsets' }),
+  );
   // The tab still has the app's board, which shows them.
   expect((await tab()).lost).toBeUndefined();
 
@@ -283,6 +287,11 @@ it('leads to the backups of a Consul, until another backend replica prunes its r
   await connect('new');
   readAs(SHOP);
   expect((await tab()).lost).toMatchObject([{ backups: [{ id: backupId }] }]);
+  driver.policy = () => ({ result: AuthorizeResult.ALLOW });
+  recreate(SHOP);
+  await driver.pass(60_000, 500);
+  const { body } = await driver.api('/backups?deleted=true');
+  expect(body.items).toMatchObject([{ id: backupId }]);
 
   await driver.knex('known_apps').delete();
   await driver.pass(620_000, 5_000);

@@ -1,6 +1,7 @@
 import { LostAppView } from '@stateful-apps/backstage-plugin-common';
 import { fireEvent, screen } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
+import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { mockServer } from '../../__testUtils__/mockServer';
@@ -67,6 +68,23 @@ describe('an app of a lost cluster', () => {
       'href',
       expect.stringContaining('east/course/consul'),
     );
+  });
+
+  it('offers the restore beside the last status while the cluster is unreachable', async () => {
+    const view = consulView(3);
+    const backend = new FakeBackend([
+      {
+        ...view,
+        notLive: [
+          { resource: 'statefulsets', state: 'stale', since: view.asOf },
+        ],
+      },
+    ]);
+    backend.leftovers.lost = [{ ...lost, reason: 'unreachable' }];
+    server.use(...backend.handlers);
+    renderWithBackend(<AppBoard app={view.ref} />, { entity: consulEntity });
+    fireEvent.click(await screen.findByText(/if its cluster is lost/));
+    expect(screen.getByText('Show import')).toBeInTheDocument();
   });
 
   it('does not say that it has no copy while that is unknown', async () => {
