@@ -81,16 +81,17 @@ it('prunes no backup on a copy of the database', async () => {
 });
 
 it('takes backups, but reads Unknown, if the location of the store is invalid', async () => {
-  const backups: Record<string, unknown> = { schedule: '6h' };
+  const backups: Record<string, unknown> = {};
   stage = await BackupDriver.start({ backups });
   await stage.backends[0].stop();
+  backups.schedule = '6h';
   backups.store = { directory: stage.directory, copyLocation: 'elsewhere' };
   const { url } = await stage.addBackend();
-  await stage.backUp();
   await stage.until(async () =>
     /backups\.store\.copyLocation/.test((await protection())?.reason),
   );
   expect((await protection()).state).toBe('unknown');
+  expect((await stage.list()).items).toHaveLength(1);
   const { checks } = await stage.during(
     fetch(`${url}/setup/check`, { method: 'POST' }).then(it => it.json()),
   );
