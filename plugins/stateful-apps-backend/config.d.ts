@@ -18,10 +18,7 @@ export interface Config {
     clusters?: Array<{
       name: string;
 
-      /**
-       * Namespaces to watch one by one if the cluster's credential cannot list
-       * all namespaces. Exact names only. Default: none.
-       */
+      /** Namespaces to watch one by one if the cluster's credential cannot list all namespaces. Exact names only. Default: none. */
       namespaces?: string[] | string;
     }>;
 
@@ -132,10 +129,7 @@ export interface Config {
        */
       resolvedRepairs?: string[];
 
-      /**
-       * Checks unattended, with dry runs, whether each app's recovery would
-       * work. With `false`, only users start that check. Default: `true`.
-       */
+      /** Checks unattended, with dry runs, whether each app's recovery would work. With `false`, only users start that check. Default: `true`. */
       recoveryChecks?: boolean;
 
       /** The only clusters and namespaces in which apps can be repaired. */
