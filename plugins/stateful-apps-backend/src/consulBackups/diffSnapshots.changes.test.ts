@@ -52,7 +52,7 @@ describe('the changes besides keys', () => {
   });
 
   it('names every type of a real snapshot, and none of its secrets', async () => {
-    const file = join(__dirname, 'snapshot/__fixtures__/consul-1.14.11.tgz');
+    const file = join(__dirname, 'archive/__fixtures__/consul-1.14.11.tgz');
     const empty = await buildSnapshot([]);
     const { changes } = await diffSnapshots({
       backup: () => createReadStream(file),

@@ -1,5 +1,5 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/status';
+import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/protection';
 import { HOUR, MINUTE, ScheduleRig } from './__testUtils__/ScheduleRig';
 import { CLAIMS, Driver, SimulatedApp } from './__testUtils__/SimulatedApp';
 

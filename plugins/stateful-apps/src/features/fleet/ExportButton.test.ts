@@ -19,6 +19,8 @@ it('exports every page of the filter, and no formula', async () => {
 
 it('exports the schedule, the newest copy and the last restore', async () => {
   const protection = {
+    code: 'Covered',
+    isStated: true,
     schedule: { text: '5m', intervalSeconds: 3600, nextAt: 'next' },
     newestAt: 'newest',
     lastRestore: { kind: 'copy', triedAt: 'tried' },
@@ -29,10 +31,10 @@ it('exports the schedule, the newest copy and the last restore', async () => {
     csv
       .trim()
       .split('\r\n')
-      .map(it => it.replaceAll('"', '').split(',').slice(-6).join()),
+      .map(it => it.replaceAll('"', '').split(',').slice(-8).join()),
   ).toEqual([
-    'schedule,intervalSeconds,nextRun,newestCopy,lastRestore,lastRestoreKind',
-    '5m,3600,next,newest,tried,copy',
-    ',,,,never,',
+    'schedule,intervalSeconds,nextRun,newestCopy,lastRestore,lastRestoreKind,protectionCode,protectionIsStated',
+    '5m,3600,next,newest,tried,copy,Covered,true',
+    ',,,,never,,,',
   ]);
 });

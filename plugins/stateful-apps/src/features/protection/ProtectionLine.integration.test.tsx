@@ -59,7 +59,7 @@ it("lists a failing tool, and shows a restore's warning before its steps", async
     tools: [{ name: 'CronJob dump', state: 'failing', reason: '<b>No</b>.' }],
     restores: [
       {
-        source: 'Velero backup b1',
+        source: 'Velero backup nightly-1',
         backup: 'nightly-1',
         takenAt: inMinutes(-60),
         claims: ['data-db-0'],
