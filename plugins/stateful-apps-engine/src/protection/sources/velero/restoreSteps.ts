@@ -121,7 +121,7 @@ export function restoreSteps(
     claims.toSorted((a, b) => a.method.localeCompare(b.method)),
     it => it.method,
   ).map((group, index) => ({
-    sentence: `Restore ${namesOf(group)} into the namespace ${name}, where no container of the app runs. Velero reports what is left out as errors, so the command checks each PVC.`,
+    sentence: `Restore ${namesOf(group)} into the namespace ${name}, where no container of the app runs. Velero may report PartiallyFailed for the objects that are left out, so the command checks each PVC.`,
     command: script(scratch, [
       ...(index === 0 ? [FREE_NAME] : []),
       ...fillCommands(scratch, group),
@@ -133,7 +133,7 @@ export function restoreSteps(
       replaced.length > 0
         ? `Step ${fills.length + 1} deletes each pod that mounts ${namesOf(replaced)}, and returns the data to the time of the Backup. `
         : ''
-    }The steps require jq, kubectl 1.31, Velero 1.14 or later, and a cluster administrator's RBAC permissions.`,
+    }The steps require jq, kubectl 1.31 or later, Velero 1.14 or later, and a cluster administrator's RBAC permissions.`,
     steps: [
       ...fills,
       {
