@@ -41,6 +41,9 @@ interface Case {
   reason: RegExp;
   schedule?: object;
   location?: string;
+  s3Url?: string;
+  /** Set if the app is not stated to tolerate a copy of its live files. */
+  isIntolerant?: true;
   spec?: object;
   status?: object;
   /** The age of the Backup. */
@@ -56,6 +59,16 @@ export const CASES: Record<string, Case> = {
   'files-copied': {
     state: 'protected',
     reason: /backup files-copied-1 copied/,
+  },
+  'live-files': {
+    state: 'unknown',
+    reason: /tolerates-file-copy/,
+    isIntolerant: true,
+  },
+  'bucket-inside': {
+    state: 'unknown',
+    reason: /copy-location/,
+    s3Url: 'http://minio.minio:9000',
   },
   'data-moved': {
     state: 'protected',
@@ -77,11 +90,29 @@ export const CASES: Record<string, Case> = {
     status: { phase: 'PartiallyFailed' },
     record: { phase: 'Failed', message: 'the disk is full' },
   },
-  'snapshots-only': {
-    state: 'unknown',
-    reason: /velero backup describe snapshots-only-1/,
+  'snapshots-taken': {
+    state: 'protected',
+    reason: /backup snapshots-taken-1 took snapshots/,
     spec: NO_FILES,
-    status: { csiVolumeSnapshotsAttempted: 1 },
+    status: { csiVolumeSnapshotsAttempted: 1, csiVolumeSnapshotsCompleted: 1 },
+    record: null,
+  },
+  'snapshots-failed': {
+    state: 'failing',
+    reason: /no snapshot of data-files-0/,
+    spec: NO_FILES,
+    status: {
+      phase: 'PartiallyFailed',
+      errors: 1,
+      csiVolumeSnapshotsAttempted: 1,
+    },
+    record: null,
+  },
+  'snapshots-native': {
+    state: 'unknown',
+    reason: /velero backup describe snapshots-native-1/,
+    spec: NO_FILES,
+    status: { volumeSnapshotsAttempted: 1, volumeSnapshotsCompleted: 1 },
     record: null,
   },
   stuck: { state: 'failing', reason: /schedule stuck is overdue/, hours: 72 },
@@ -104,14 +135,15 @@ function object(kind: keyof typeof KINDS, metadata: object, fields: object) {
   return { apiVersion: `velero.io/${KINDS[kind]}`, kind, metadata, ...fields };
 }
 
-/** The objects of a case. Its Schedule and its location have its name. */
+/** The objects of a case. Its Schedule and its location have its name, and its Backups have these annotations. */
 export function veleroObjects(
   name: string,
   namespace: string,
   claimUid: string,
+  annotations: object,
 ): object[] {
   const { schedule, location, spec, status, record, kind } = CASES[name];
-  const { hours = 0 } = CASES[name];
+  const { hours = 0, s3Url } = CASES[name];
   const template = {
     includedNamespaces: [namespace],
     storageLocation: name,
@@ -124,6 +156,7 @@ export function veleroObjects(
       {
         name: `${name}-${number}`,
         labels: { 'velero.io/schedule-name': name },
+        annotations,
       },
       { spec: template, status: { expiration: ago(-240), ...fields } },
     );
@@ -152,7 +185,10 @@ export function veleroObjects(
     object(
       'BackupStorageLocation',
       { name },
-      { status: { phase: location ?? 'Available' } },
+      {
+        spec: { provider: 'aws', config: { s3Url } },
+        status: { phase: location ?? 'Available' },
+      },
     ),
     object(
       'Schedule',

@@ -1,7 +1,3 @@
-import {
-  LeftoverClaimsView,
-  ProtectionState,
-} from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { manifest, readRbac } from '../cluster/manifest';
 import { EXPANDABLE, missingStorage } from '../cluster/prerequisites';
@@ -10,6 +6,8 @@ import { OwnedApp } from '../disasters/OwnedApp';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { eventually } from '../settle';
+import { REAL_STORIES, VELERO } from './realVelero';
+import { classChoice, cronJob, restoreOfDeleted, shows } from './stories';
 import { CASES, CLAIM, VELERO_CRDS, veleroObjects } from './veleroObjects';
 
 const veleroOf = (run: Run) => `${run.prefix}-velero`;
@@ -46,26 +44,30 @@ async function deploy(app: OwnedApp): Promise<void> {
   await app.ready();
 }
 
-function shows(app: OwnedApp, state: ProtectionState, reason: RegExp) {
-  return eventually(60_000, async () => {
-    const { protection } = await app.view();
-    assert.match(protection?.reason ?? '', reason);
-    assert.equal(protection?.state, state);
-    return protection.reason;
-  });
+function annotate(app: OwnedApp, object: string, pair: string) {
+  return app.kubectl(
+    'annotate',
+    '--overwrite',
+    object,
+    `stateful-apps.io/${pair}`,
+  );
 }
 
 function play(name: string, app: OwnedApp): Promise<void> {
-  const { state, reason } = CASES[name];
+  const { state, reason, isIntolerant } = CASES[name];
   return app.step(`is ${state}`, async () => {
     await deploy(app);
+    if (!isIntolerant)
+      await annotate(app, 'statefulset/files', 'tolerates-file-copy=true');
     const uid = await app.kubectl(
       'get',
       `pvc/${CLAIM}`,
       '-o=jsonpath={.metadata.uid}',
     );
     await app.run.kubectl.apply(
-      manifest(veleroObjects(name, app.ref.namespace, uid)),
+      manifest(
+        veleroObjects(name, app.ref.namespace, uid, await classChoice(app.run)),
+      ),
       veleroOf(app.run),
     );
     return shows(app, state, reason);
@@ -88,80 +90,101 @@ async function deleted(app: OwnedApp): Promise<void> {
   await play('data-moved', app);
   await app.step('the remains name the Backup', async () => {
     await app.kubectl('delete', 'namespace', app.ref.namespace);
-    await eventually(90_000, async () => {
-      const view = (await app.backend.api.get(
-        `/api/stateful-apps/leftover-claims?${new URLSearchParams({ ...app.ref })}`,
-      )) as LeftoverClaimsView;
-      assert.match(
-        view.deleted?.restores?.[0].steps[0].command ?? '',
-        /--from-backup data-moved-1 --include-namespaces \S+ --wait$/,
-      );
-    });
+    const { steps } = await restoreOfDeleted(app);
+    assert.match(
+      steps[0].command,
+      /--from-backup data-moved-1 [^]*datadownloads/,
+    );
   });
 }
 
 /** Kubernetes runs the Jobs, so the CronJob's status is real. */
-async function dumped(app: OwnedApp): Promise<void> {
-  const schedule = (command: string) => {
-    const containers = [
-      { name: 'dump', image: 'busybox:1.36', command: [command] },
-    ];
-    const template = {
-      metadata: {},
-      spec: { restartPolicy: 'Never', containers },
-    };
-    const job = {
-      apiVersion: 'batch/v1',
-      kind: 'CronJob',
-      metadata: {
-        name: 'dump',
-        annotations: { 'stateful-apps.io/copy-location': 'remote' },
-      },
-      spec: {
-        schedule: '@every 20s',
-        jobTemplate: { spec: { backoffLimit: 0, template } },
-      },
-    };
-    return app.apply([job]);
+function schedule(app: OwnedApp, command: string, claimName?: string) {
+  const container = {
+    name: 'dump',
+    image: 'busybox:1.36',
+    command: ['sh', '-c', command],
+    volumeMounts: claimName && [{ name: 'dumps', mountPath: '/dumps' }],
   };
+  const appNode = {
+    labelSelector: { matchLabels: { app: 'files' } },
+    topologyKey: 'kubernetes.io/hostname',
+  };
+  const pod = {
+    containers: [container],
+    ...(claimName && {
+      volumes: [{ name: 'dumps', persistentVolumeClaim: { claimName } }],
+      affinity: {
+        podAffinity: {
+          requiredDuringSchedulingIgnoredDuringExecution: [appNode],
+        },
+      },
+    }),
+  };
+  return app.apply([cronJob('dump', '@every 20s', pod)]);
+}
+
+async function deployDumped(app: OwnedApp, command: string, claim?: string) {
+  await deploy(app);
+  await schedule(app, command, claim);
+  await annotate(app, 'cronjob/dump', 'copy-location=remote');
+  await annotate(app, 'statefulset/files', 'backup-cronjob=dump');
+}
+
+async function dumped(app: OwnedApp): Promise<void> {
   await app.step('a CronJob that succeeds protects the app', async () => {
-    await schedule('true');
-    await deploy(app);
-    await app.kubectl(
-      'annotate',
-      'statefulset/files',
-      'stateful-apps.io/backup-cronjob=dump',
-    );
-    return shows(app, 'protected', /CronJob dump succeeded/);
+    await deployDumped(app, 'true');
+    const reason = await shows(app, 'protected', /CronJob dump succeeded/);
+    assert.equal((await app.view()).protection?.isStated, true);
+    return reason;
   });
   await app.step('one that fails is failing', async () => {
-    await schedule('false');
+    await schedule(app, 'false');
     return shows(app, 'failing', /CronJob dump failed/);
   });
 }
 
-/** Writes Velero's objects in its place, and reads each app's protection as a plain owner. */
-export async function veleroRead(run: Run): Promise<void> {
-  const { kubectl, checkout, prefix } = run;
-  const isInstalled =
-    (await kubectl.try(['get', 'crd', 'backups.velero.io'])).code === 0;
-  const lack = isInstalled
-    ? 'The cluster has Velero, whose CRDs would refuse these objects.'
-    : missingStorage(run.storage, 'snapshots');
-  if (lack) {
-    await run.report.check('velero', () => Promise.reject(new Skip(lack)));
-    return;
-  }
+async function dumpedNearby(app: OwnedApp): Promise<void> {
+  await app.step('a dump on a PVC is not known to be remote', async () => {
+    const spec = {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '64Mi' } },
+    };
+    const metadata = { name: 'dumps' };
+    await app.apply([
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec },
+    ]);
+    await deployDumped(app, 'date >/dumps/last', 'dumps');
+    return shows(app, 'unknown', /dumps/);
+  });
+  await app.step("on the app's node, it is local", async () => {
+    await annotate(app, 'cronjob/dump', 'copy-location=node');
+    return shows(app, 'local', /node/);
+  });
+  await app.step('it is failing once its PVC is deleted', async () => {
+    await app.kubectl('delete', 'pvc/dumps', '--wait=false');
+    // Finished pods hold the PVC.
+    await app.kubectl('delete', 'jobs', '--all');
+    return shows(app, 'failing', /dumps/);
+  });
+}
+
+async function allowReading(run: Run, namespace: string): Promise<object[]> {
+  const role = await readRbac(run.checkout, 'velero.yaml', {
+    'namespace: backstage': `namespace: ${run.prefix}-accounts`,
+    'stateful-apps-read': `${run.prefix}-read`,
+  });
+  await run.kubectl.apply(manifest(role), namespace);
+  return [{ statefulApps: { velero: { namespaces: [namespace] } } }];
+}
+
+async function playWritten(run: Run): Promise<void> {
+  const { kubectl } = run;
   const crds = { input: manifest(VELERO_CRDS) };
   await kubectl.run(['create', '-f', '-'], crds);
   try {
     await kubectl.run(['wait', '--for=condition=Established', '-f', '-'], crds);
     await kubectl.run(['create', 'namespace', veleroOf(run)]);
-    const role = await readRbac(checkout, 'velero.yaml', {
-      'namespace: backstage': `namespace: ${prefix}-accounts`,
-      'stateful-apps-read': `${prefix}-read`,
-    });
-    await kubectl.apply(manifest(role), veleroOf(run));
     const stories = Object.keys(CASES).map(name => [
       name,
       (app: OwnedApp) => play(name, app),
@@ -174,11 +197,53 @@ export async function veleroRead(run: Run): Promise<void> {
           'files-copied': lost,
           'data-moved': deleted,
           cronjob: dumped,
+          'dump-nearby': dumpedNearby,
         },
       ],
-      [{ statefulApps: { velero: { namespaces: [veleroOf(run)] } } }],
+      await allowReading(run, veleroOf(run)),
     );
   } finally {
     await kubectl.run(['delete', '-f', '-'], crds);
+  }
+}
+
+/** The stories' Backups stay until they expire, after two hours. */
+async function playReal(run: Run): Promise<void> {
+  const { kubectl, prefix } = run;
+  try {
+    await playAsOwner(run, [REAL_STORIES], await allowReading(run, VELERO));
+  } finally {
+    const remove = ['-n', VELERO, 'delete', '--ignore-not-found'];
+    const names = Object.keys(REAL_STORIES).map(it => `${prefix}-${it}`);
+    await kubectl.run([...remove, 'schedules.velero.io', ...names]);
+    await kubectl.run([...remove, 'role,rolebinding', `${prefix}-read-velero`]);
+  }
+}
+
+/** Reads each app's protection as a plain owner. If the cluster has no Velero, its objects are written in its place. */
+export async function veleroRead(run: Run): Promise<void> {
+  const { kubectl, prefix, storage } = run;
+  const lack = missingStorage(storage, 'snapshots');
+  if (lack) {
+    await run.report.check('velero', () => Promise.reject(new Skip(lack)));
+    return;
+  }
+  const { code } = await kubectl.try(['get', 'crd', 'backups.velero.io']);
+  const [{ provisioner }] = await kubectl.get([`sc/${storage.storageClass}`]);
+  const snapshotClass = {
+    apiVersion: 'snapshot.storage.k8s.io/v1',
+    kind: 'VolumeSnapshotClass',
+    metadata: {
+      name: prefix,
+      annotations: { 'stateful-apps.io/copy-location': 'storage' },
+    },
+    driver: provisioner,
+    deletionPolicy: 'Delete',
+  };
+  await kubectl.apply(manifest([snapshotClass]));
+  try {
+    await (code === 0 ? playReal(run) : playWritten(run));
+  } finally {
+    await kubectl.run(['delete', 'volumesnapshotclass', prefix]);
   }
 }
