@@ -1,9 +1,13 @@
-import { listNames, LOSS_KINDS, LossKind, memoize } from '../common';
+import {
+  DEFAULT_LOSSES,
+  listNames,
+  LOSS_KINDS,
+  LossKind,
+  memoize,
+} from '../common';
 import { AssessContext } from '../status/context';
 import { bestCopy, currentCopies } from './currentCopies';
 import { Copy, covers, Gap } from './evidence/Source';
-
-const DEFAULT_LOSSES: readonly LossKind[] = ['pvc', 'node'];
 
 const FIXES: Record<LossKind, string> = {
   pvc: 'Use a VolumeSnapshotClass that stores snapshots apart from their volume.',
