@@ -46,14 +46,14 @@ const FREE_NAME = `taken=$(kubectl get namespace "$scratch" --ignore-not-found -
  */
 const SWAP_FUNCTIONS = `field() { kubectl -n "$1" get pvc "$2" --ignore-not-found -o "jsonpath={$3}"; }
 check() {
-  kubectl -n "$scratch" get pvc "$1" -o json | jq -e '.metadata.annotations["${FILLED}"]' >/dev/null || fail "$1 is not restored yet."
+  [ "$(kubectl -n "$scratch" get pvc "$1" -o json | jq -r '.metadata.annotations["${FILLED}"]')" = true ] || fail "$1 is not restored yet."
   new=$(field "$scratch" "$1" .spec.volumeName); old=$(field "$ns" "$1" .spec.volumeName); uid=$(field "$ns" "$1" .metadata.uid)
   [ "$old" != "$new" ] || old=
   [ -z "$old" ] || [ "$uid" = "$2" ] || fail "$1 has changed. Reload the page for new steps."
 }
 copy() {
   kubectl -n "$1" get pvc "$2" -o json | jq --arg ns "$ns" --arg name "$3" 'def drop($keys): . // {} | with_entries(select(.key | test($keys) | not));
-    '"$4"' | .metadata |= {namespace: $ns, name: $name, labels: (.labels | drop("velero.io/|last-restore")), annotations: (.annotations | drop("velero.io/|^(pv|volume)[.]|/filled"))}
+    '"$4"' | .metadata |= {namespace: $ns, name: $name, labels: (.labels | drop("velero.io/|last-restore")), annotations: (.annotations | drop("velero.io/|^(pv|volume|kubectl)[.]|/filled"))}
     | del(.status, .spec.selector, .spec.dataSource, .spec.dataSourceRef)' | kubectl create -f -
 }
 give() {
@@ -121,7 +121,7 @@ export function restoreSteps(
     claims.toSorted((a, b) => a.method.localeCompare(b.method)),
     it => it.method,
   ).map((group, index) => ({
-    sentence: `Restore ${namesOf(group)} into the namespace ${name}, where no container of the app runs. Velero reports what is left out as errors, so the command checks each PVC.`,
+    sentence: `Restore ${namesOf(group)} into the namespace ${name}, where no container of the app runs. Velero may report PartiallyFailed for the objects that are left out, so the command checks each PVC.`,
     command: script(scratch, [
       ...(index === 0 ? [FREE_NAME] : []),
       ...fillCommands(scratch, group),
@@ -133,7 +133,7 @@ export function restoreSteps(
       replaced.length > 0
         ? `Step ${fills.length + 1} deletes each pod that mounts ${namesOf(replaced)}, and returns the data to the time of the Backup. `
         : ''
-    }The steps require jq, kubectl 1.31, Velero 1.14 or later, and a cluster administrator's RBAC permissions.`,
+    }The steps require jq, kubectl 1.31 or later, Velero 1.14 or later, and a cluster administrator's RBAC permissions.`,
     steps: [
       ...fills,
       {
