@@ -6,7 +6,7 @@ import {
   RepairPlan,
 } from '../common';
 import { isLossAccepted } from '../status/acceptedLoss';
-import { totalLossOf } from '../status/records/losses';
+import { totalLossOf } from '../status/consul/raftMarks';
 
 type PlannedBackup = NonNullable<RepairPlan['backup']>;
 type Placement = NonNullable<PlannedBackup['holds']>;

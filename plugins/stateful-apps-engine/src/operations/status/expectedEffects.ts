@@ -18,7 +18,7 @@ import { Assessment } from '../../status/assessApp';
 import { IdentityVerdict } from '../../status/checks/IdentityCheck';
 import { AssessContext, IdentitySlot } from '../../status/context';
 import { isReady } from '../../status/identityState';
-import { totalLossOf } from '../../status/records/losses';
+import { totalLossOf } from '../../status/consul/raftMarks';
 import { EXPECTED_DURATIONS } from '../../status/thresholds';
 import { Effect } from '../steps/effects';
 import { isRecovery } from '../steps/progress';

@@ -63,3 +63,8 @@ export function hasDivergedLog(
     end.lastTerm < before.highest.lastTerm
   );
 }
+
+/** The earliest unresolved loss of all data, if there is one. */
+export function totalLossOf(raft: RaftRecord | undefined): RaftRecord['lost'] {
+  return [raft?.lost?.first, raft?.lost].find(it => it && !it.outdated);
+}

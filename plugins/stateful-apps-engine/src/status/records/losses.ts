@@ -1,15 +1,10 @@
 import { AppInputs, appUidOf, RaftRecord } from '../../common';
 import { isLossAccepted, withEarlierAcceptance } from '../acceptedLoss';
 import { compareClusterId } from '../consul/clusterId';
-import { isAhead } from '../consul/raftMarks';
+import { isAhead, totalLossOf } from '../consul/raftMarks';
 import { raftAnswersOf } from './raftAnswers';
 
 type Loss = NonNullable<RaftRecord['lost']>;
-
-/** The earliest unresolved loss of all data, if there is one. */
-export function totalLossOf(raft: RaftRecord | undefined): Loss | undefined {
-  return [raft?.lost?.first, raft?.lost].find(it => it && !it.outdated);
-}
 
 /**
  * The loss of the recorded log, on top of any unresolved one.

@@ -5,8 +5,7 @@ import {
   RepairStep,
   wholeSeconds,
 } from '../../../common';
-import { isAhead } from '../../../status/consul/raftMarks';
-import { totalLossOf } from '../../../status/records/losses';
+import { isAhead, totalLossOf } from '../../../status/consul/raftMarks';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { blockableServices, openServices } from './steps/clients';
 

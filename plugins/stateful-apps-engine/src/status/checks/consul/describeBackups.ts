@@ -1,7 +1,7 @@
 import { ANNOTATION_SNAPSHOTS, wholeSeconds } from '../../../common';
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
-import { totalLossOf } from '../../records/losses';
+import { totalLossOf } from '../../consul/raftMarks';
 
 const HOUR_MS = 3_600_000;
 
