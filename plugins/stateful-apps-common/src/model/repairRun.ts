@@ -78,6 +78,8 @@ export interface RepairNote {
    * @remarks `type: integer`
    */
   index?: number;
+  /** Only in stored runs, with `restore-sent`: the ID of the emptied cluster, if the app had lost its data. */
+  emptiedId?: string;
   /** The volume that `restore-volumes` gives a PVC, and its reclaim policy before the restore. */
   incoming?: { claim: string; volume: string; policy: string };
 }

@@ -6365,6 +6365,10 @@ components:
           description: "With `restore-sent`: the highest Raft index that the cluster was
             known to have committed."
           type: integer
+        emptiedId:
+          description: "Only in stored runs, with `restore-sent`: the ID of the emptied
+            cluster, if the app had lost its data."
+          type: string
         incoming:
           description: The volume that `restore-volumes` gives a PVC, and its reclaim
             policy before the restore.

@@ -1434,6 +1434,7 @@ export interface components {
             version?: string;
             backup?: string;
             index?: number;
+            emptiedId?: string;
             incoming?: {
                 claim: string;
                 volume: string;
