@@ -336,6 +336,12 @@ it.each([
   },
 );
 
+it('promises no way back from a lost cluster without the handle of a content', () => {
+  const app = scheduled({ driver: 'ebs.csi.aws.com' });
+  delete app.snapshots.items[0].content;
+  expect(answers(app)).toBe('yes yes no unknown');
+});
+
 describe('a class that is changed after a set was taken', () => {
   const take = app =>
     planRepair(app, { repair: 'snapshot-volumes', name: 'next' }).steps.find(

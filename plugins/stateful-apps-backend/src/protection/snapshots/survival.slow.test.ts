@@ -370,9 +370,9 @@ it("promises nothing of a store on the app's node, or of a dump whose PVC is los
       const copies: { bucket?: string[]; dump?: string[] } = {};
       let claim: { uid: string; diesWith: string[] } | undefined;
       try {
-        for (const [step, event] of ['new PVC', ...events].entries()) {
+        for (const [index, event] of ['new PVC', ...events].entries()) {
           rig.now += MINUTE;
-          const name = `n${step}`;
+          const name = `n${index}`;
           if (event === 'copy') {
             rig.backup(name, 0);
             rig.copy(name);

@@ -1,3 +1,4 @@
+/* eslint jest/expect-expect: ["error", { "assertFunctionNames": ["expect*"] }] */
 import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import { toolRemains } from '../../deletedApps/toolRemains';
 import { CLAIMS } from '../snapshots/__testUtils__/SimulatedApp';

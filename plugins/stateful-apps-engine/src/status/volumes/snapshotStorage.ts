@@ -86,6 +86,11 @@ export function leastOf(
   return LOCATIONS.find(it => locations.includes(it));
 }
 
+const has = (
+  from: { parameters?: Record<string, string> } | undefined,
+  { key, value }: { key: string; value: RegExp },
+) => value.test(from?.parameters?.[key] ?? '');
+
 /** Where a class stores snapshots. A parameter is observed, so no statement promises more than it shows. */
 function locate(
   known: (typeof SNAPSHOT_DRIVERS)[number] | undefined,
@@ -102,11 +107,6 @@ function locate(
   if (stated === 'invalid' || isUnread) return leastOf(stated);
   return match ? leastOf(match.location, stated) : (stated ?? location);
 }
-
-const has = (
-  from: { parameters?: Record<string, string> } | undefined,
-  { key, value }: { key: string; value: RegExp },
-) => value.test(from?.parameters?.[key] ?? '');
 
 /** Kubernetes deletes a snapshot by its content's policy, which was the class's when it was taken. */
 function survivesNamespace(
@@ -154,12 +154,16 @@ export function snapshotStorage(
   const isStated =
     location && (!known || location === snapshotClass?.copyLocation);
   const isPinned = volume && (isPinnedToHost(volume) || !!volume.singleCopy);
+  const survives = survivesAt(location, {
+    isPinned,
+    statedBy: isStated ? `VolumeSnapshotClass ${className}` : undefined,
+    namespace: survivesNamespace(snapshot, snapshotClass),
+  });
+  // After a lost cluster, only the handle that was read from its content leads to a snapshot.
+  if (snapshot.uid && !snapshot.content && survives.cluster.answer === 'yes')
+    survives.cluster = { answer: 'unknown' };
   return {
-    survives: survivesAt(location, {
-      isPinned,
-      statedBy: isStated ? `VolumeSnapshotClass ${className}` : undefined,
-      namespace: survivesNamespace(snapshot, snapshotClass),
-    }),
+    survives,
     location,
     node: isPinned ? pinnedNodes(context, volume)?.[0] : undefined,
     isNotAtomic,
@@ -172,7 +176,7 @@ function whyUnknown(
   location: CopyLocation | undefined,
 ): string {
   if (location && location !== 'volume')
-    return 'The VolumeSnapshotContents cannot be read, so it is unknown whether the snapshots survive their namespace. Ask an administrator to run the setup check.';
+    return 'The VolumeSnapshotContents cannot be read, so it is unknown whether the snapshots survive their namespace or their cluster. Ask an administrator to run the setup check.';
   if (!found)
     return 'The VolumeSnapshotClass of the snapshots was deleted or cannot be read, so it is unknown which losses they survive. Ask an administrator to run the setup check.';
   if (location === 'volume')
