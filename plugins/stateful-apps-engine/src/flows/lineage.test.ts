@@ -161,6 +161,17 @@ it('offers the newest set if all copies are lost, although one had been lost bef
   expect(offerOf(app.view())).toBe(later);
 });
 
+it('offers the earlier set of a replica that had copied its data back', () => {
+  const app = new RestoredApp(2, 'primary');
+  app.write();
+  const saved = app.snapshot();
+  app.lose(PVC);
+  app.acceptLoss();
+  app.scale(1);
+  app.lose(PVC);
+  expect(offerOf(app.view())).toBe(saved);
+});
+
 it('reports an empty static volume, and PVCs that all have new ordinals', () => {
   expect(viewOf(rebound()).verdict.reason).toBe('VolumeLost');
   const startingAt = (start: number, replicas: number) => {

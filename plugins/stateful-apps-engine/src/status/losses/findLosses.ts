@@ -21,7 +21,7 @@ import {
 import { claimRecordOf, lineagesOf } from './claimRecord';
 import { appearsToReplicate, dataClaims, dataVolumes } from './copies';
 import { hostPathName } from './dataPlaces';
-import { accepted, dataOfSnapshot, isOpen } from './spans';
+import { dataOfSnapshot, isOpen, regained } from './spans';
 
 /** Replicas that were emptied this close together had no time to copy from each other. */
 const RESYNC_MS = 10 * 60_000;
@@ -230,7 +230,7 @@ export function nextClaimRecord(
   if (!isCatchingUp || !isHealthy) return record;
   const claims = record.claims.map(it =>
     open.some(({ name, isGone: gone }) => name === it.name && !gone)
-      ? accepted(lineagesOf(context).get(it.name)!)
+      ? regained(lineagesOf(context).get(it.name)!)
       : it,
   );
   return { ...record, claims };

@@ -50,6 +50,18 @@ export function replacedSince(stored: RecordedClaim): VolumeLineage {
     : { ...rest, spans: [own], expected: uid, loss: undefined };
 }
 
+/** The stored decision. Without one, only the history shows that a scale-down took the earlier PVC. */
+function stateOf(
+  { set }: AssessContext,
+  { loss }: VolumeLineage,
+  wasScaledAway?: boolean,
+): ClaimLoss['state'] {
+  if (!wasScaledAway || loss?.state === 'open') return loss?.state ?? 'open';
+  return set.claimRetention.whenScaled === 'Delete'
+    ? 'ended'
+    : (loss?.state ?? 'expected');
+}
+
 /**
  * Adds the data that a replica had before its first recorded volume, once something
  * shows that there was any. Snapshots can be read or imported long after the PVC.
@@ -91,8 +103,7 @@ export function withEarlierData(
   const loss: ClaimLoss = {
     ...(lineage.loss ??
       withEarlierAcceptance<RecordedLoss>({ at: only.from }, inputs)),
-    state:
-      lineage.loss?.state ?? (replaced?.wasScaledAway ? 'expected' : 'open'),
+    state: stateOf(context, lineage, replaced?.wasScaledAway),
     at: only.from,
     since,
     formerName: former?.name,

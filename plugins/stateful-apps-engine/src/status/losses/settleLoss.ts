@@ -10,7 +10,15 @@ import { isLossAccepted } from '../acceptedLoss';
 import { AssessContext } from '../context';
 import { emptiedByRestoreAt } from '../volumes/restores';
 import { replicaOfClaim, usableSnapshots } from '../volumes/snapshots';
-import { accepted, isOpen, VolumeLineage, presentOf } from './spans';
+import { appearsToReplicate } from './copies';
+import {
+  accepted,
+  isOpen,
+  named,
+  presentOf,
+  regained,
+  VolumeLineage,
+} from './spans';
 
 const answersIn = ({ annotations }: StatefulSetFacts, key: string) =>
   splitNames(annotations[key] ?? '');
@@ -66,6 +74,21 @@ function isAccepted(
   );
 }
 
+/** Whether a running replica has kept its data, so that this one copies it instead of starting anew. */
+function hasPeer(context: AssessContext, { name }: VolumeLineage): boolean {
+  const { set, inputs, claims } = context;
+  return (
+    appearsToReplicate(context) &&
+    (inputs.claimRecord?.claims ?? []).some(
+      it =>
+        !it.away &&
+        it.uid === claims.get(it.name)?.uid &&
+        it.spans?.at(-1)?.data === it.expected &&
+        replicaOfClaim(set, it.name) !== replicaOfClaim(set, name),
+    )
+  );
+}
+
 /** Applies what people and approved plans have said about a loss. Nothing else here ends one. */
 export function settleLoss(
   context: AssessContext,
@@ -77,23 +100,17 @@ export function settleLoss(
   // Consul's own record has the losses within one StatefulSet.
   const isConsuls =
     set.app.kind === 'consul' && (!loss.isRecreated || question);
-  const { data } = presentOf(lineage);
-  const answered = (name: string) =>
-    lineage.spans.map(it =>
-      it.data === data ? { ...it, data: name, isAsked: undefined } : it,
-    );
   if (answersIn(set, ANNOTATION_DATA_KEPT).includes(question))
-    return accepted({ ...lineage, spans: answered(lineage.expected) });
+    return regained(lineage);
   if (isConsuls || wasGivenUp(context, lineage) || isAccepted(context, lineage))
-    return accepted(lineage);
+    return (hasPeer(context, lineage) ? regained : accepted)(lineage);
   const isDenied = answersIn(set, ANNOTATION_DATA_LOST).includes(question);
   const dumpAt = inputs.toolCopies?.find(
     it =>
       it.method === 'dump' && Date.parse(it.takenAt) <= Date.parse(loss.since!),
   )?.takenAt;
   return {
-    ...lineage,
-    ...(isDenied && { spans: answered(data) }),
+    ...(isDenied ? named(lineage, presentOf(lineage).data) : lineage),
     loss: { ...(isDenied ? loss : lineage.loss!), ...(dumpAt && { dumpAt }) },
   };
 }

@@ -19,6 +19,20 @@ export const accepted = (lineage: VolumeLineage): VolumeLineage => ({
   loss: { state: 'ended' },
 });
 
+/** Gives the present data another name, or confirms its own. */
+export const named = (lineage: VolumeLineage, data: string): VolumeLineage => ({
+  ...lineage,
+  spans: lineage.spans.map(it =>
+    it.data === presentOf(lineage).data
+      ? { ...it, data, isAsked: undefined }
+      : it,
+  ),
+});
+
+/** The volume has the expected data after all, so the earlier copies still count. */
+export const regained = (lineage: VolumeLineage): VolumeLineage =>
+  accepted(named(lineage, lineage.expected));
+
 /**
  * The name of the data that a copy holds. `undefined` if it cannot be placed.
  *
