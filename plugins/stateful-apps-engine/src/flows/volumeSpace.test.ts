@@ -3,6 +3,9 @@ import {
   AppInputs,
   AppView,
   compareApps,
+  isRemedyFor,
+  offerVolumeOperations,
+  parseQuantity,
   summarizeApp,
   VolumeUsageFacts,
 } from '../common';
@@ -325,6 +328,45 @@ describe('a size that differs from the template', () => {
     const drift = driftOf(inputs);
     expect(drift?.patch?.yaml).toContain('value: 5G');
     expect(drift?.commands?.at(-1)).toContain('--cascade=orphan');
+  });
+
+  it.each([
+    [[64, 64], 0],
+    [[64, 128], 0],
+    [[64, 256], 1],
+    [[256, 256], 2],
+    [[128, 256], 1],
+  ])('has only buttons that lessen it, with PVCs of %j MiB', (sizes, left) => {
+    const inputs = readRecording('template-larger');
+    for (const it of inputs.storageClasses) it.allowVolumeExpansion = true;
+    const resize = (index, bytes) =>
+      Object.assign(inputs.claims[index], {
+        requestedBytes: bytes,
+        actualBytes: bytes,
+      });
+    sizes.forEach((size, index) => resize(index, size * MIB));
+    const buttons = [
+      ...(driftOf(inputs).requests ?? []),
+      ...offerVolumeOperations(assessApp(inputs, 1)).filter(it =>
+        isRemedyFor('VolumeSizeDrift', it),
+      ),
+    ];
+    expect(buttons).toEqual(
+      sizes.includes(64) ? [{ repair: 'expand-volumes', size: '128Mi' }] : [],
+    );
+    for (const { size } of buttons)
+      sizes.forEach((own, index) =>
+        resize(index, Math.max(own * MIB, parseQuantity(size))),
+      );
+    expect(driftOf(inputs)?.sentence.match(/data-store/g) ?? []).toHaveLength(
+      left,
+    );
+  });
+
+  it('has no button if the StorageClass cannot expand', () => {
+    const inputs = readRecording('template-larger');
+    for (const it of inputs.storageClasses) it.allowVolumeExpansion = false;
+    expect(driftOf(inputs).requests).toBeUndefined();
   });
 
   it('is not reported for a size that the driver rounded up, or an unfinished resize', () => {

@@ -63,12 +63,7 @@ export const VOLUME_OPERATIONS = {
     data: 'kept',
     transitions: 'replan',
     offers: expansions,
-    remedies: [
-      'VolumeFull',
-      'VolumeFilling',
-      'VolumeResizeFailed',
-      'VolumeSizeDrift',
-    ],
+    remedies: ['VolumeFull', 'VolumeFilling', 'VolumeResizeFailed'],
     needsNewerRole: true,
   },
   'add-storage': {

@@ -34,6 +34,16 @@ export const volumeSizeDrift: AdviceCheck = {
         remedy: fixed
           ? `StorageClass ${fixed.name} does not allow volume expansion. Enable allowVolumeExpansion if its driver supports that, or move the data to new PVCs.`
           : `Expand the PVCs to ${wanted}.`,
+        // Any other size would only move the difference, and cannot be undone.
+        ...(!fixed && {
+          requests: [
+            {
+              repair: 'expand-volumes',
+              size: wanted,
+              ...(set.claimTemplates.length > 1 && { template }),
+            },
+          ],
+        }),
       };
     }
     const largest = Math.max(...claims.map(it => it.actualBytes ?? 0));
