@@ -365,3 +365,44 @@ it('mentions the untried writes of a rollback only in the passed precheck', asyn
     sentence: expect.stringContaining('rollback: the deletion of PVC'),
   });
 });
+
+it('lists what a rollback changes, without values that may be secret', async () => {
+  const { inputs, cluster, plan } = open(WEB, { repair: 'roll-back' });
+  const [current] = inputs.controllerRevisions;
+  inputs.controllerRevisions.push({ ...current, name: 'earlier', revision: 0 });
+  const env = (name, value) => ({ name, value });
+  const set = await cluster.getObject({ resource: 'statefulsets' });
+  const [now] = set.spec.template.spec.containers;
+  Object.assign(now, {
+    env: [env('SAME', 'secret-1'), env('PASSWORD', 'secret-2')],
+    args: ['--token=secret-3'],
+  });
+  const then = {
+    args: ['--token=secret-4'],
+    env: [env('SAME', 'secret-1'), env('PASSWORD', 'secret-5')],
+    image: now.image,
+    name: now.name,
+  };
+  const template = { ...set.spec.template, spec: { containers: [then] } };
+  cluster.getObject = async ({ resource }) =>
+    resource === 'statefulsets' ? set : { data: { spec: { template } } };
+  const [{ diff }] = (await plan()).changes;
+  expect(diff.map(it => it.replace(/ +/, ' ').replaceAll(/['"]/g, ''))).toEqual(
+    [
+      ' spec:',
+      ' template:',
+      ' spec:',
+      ' containers:',
+      ` - name: ${now.name}`,
+      '- args: <set>',
+      '+ args: <changed>',
+      ' env:',
+      ' - name: PASSWORD',
+      '- value: <set>',
+      '+ value: <changed>',
+      '- resources:',
+      '- limits:',
+      '- memory: 1Gi',
+    ],
+  );
+});

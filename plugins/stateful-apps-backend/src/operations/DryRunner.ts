@@ -18,11 +18,13 @@ import {
   RepairGateway,
   RepairResource,
 } from '@stateful-apps/backstage-plugin-node';
+import { diffTemplates } from '@stateful-apps/engine/create';
 import {
   DryRuns,
   needsQuotas,
   PlannedWrite,
   planWrites,
+  RawObjects,
   revisionsToRead,
   withDryRuns,
   WriteScope,
@@ -91,7 +93,8 @@ export class DryRunner {
     const { ref } = inputs;
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     try {
-      const writes = await this.#writesOf(inputs, scope, signal);
+      const objects = await this.#read(inputs, scope, signal);
+      const writes = planWrites(inputs, scope, objects);
       const counts = new Map<string, number>();
       const [quotas, answers] = await Promise.all([
         needsQuotas(writes)
@@ -114,17 +117,22 @@ export class DryRunner {
           };
         }),
       ]);
-      return { answers, quotas, senderOnlyPolicies: this.senderOnlyPolicies };
+      return {
+        answers,
+        quotas,
+        senderOnlyPolicies: this.senderOnlyPolicies,
+        changes: rollbackChanges(ref, scope, objects),
+      };
     } catch (error) {
       return { answers: [], failure: errorOf(error, signal).message };
     }
   }
 
-  async #writesOf(
+  async #read(
     inputs: AppInputs,
     scope: WriteScope,
     signal: AbortSignal,
-  ): Promise<PlannedWrite[]> {
+  ): Promise<RawObjects> {
     const read = (resource: RepairResource, name: string) =>
       this.gateway.getObject({ ...inputs.ref, resource, name }, { signal });
     const set = await read('statefulsets', inputs.ref.name);
@@ -143,11 +151,7 @@ export class DryRunner {
     const survivor = pod
       ? ((await read('pods', pod)) as RawTemplate)
       : undefined;
-    return planWrites(inputs, scope, {
-      set: set as RawSet,
-      revisions,
-      survivor,
-    });
+    return { set: set as RawSet, revisions, survivor };
   }
 
   async #answer(
@@ -174,6 +178,28 @@ export class DryRunner {
     const message = cleanText(result.error.message, MAX_MESSAGE_LENGTH);
     return { ...result, error: { ...result.error, message } };
   }
+}
+
+/** Facts keep no pod template, so only the objects of a dry run show what a rollback changes. */
+function rollbackChanges(
+  { namespace, name }: AppRef,
+  { steps }: WriteScope,
+  { set, revisions }: RawObjects,
+): DryRuns['changes'] {
+  const [restored] = steps.flatMap(({ action }) =>
+    action?.type === 'change-set' && 'revision' in action.change
+      ? (revisions.get(action.change.revision) ?? [])
+      : [],
+  );
+  const diff = restored ? diffTemplates(set.spec.template, restored) : [];
+  if (diff.length === 0) return undefined;
+  const object = {
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    namespace,
+    name,
+  };
+  return [{ object, change: 'changed', diff }];
 }
 
 function errorOf(

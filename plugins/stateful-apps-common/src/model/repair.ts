@@ -206,7 +206,7 @@ export interface RepairPlan {
   finishes?: { id: string; request: RepairRequest };
   /** Raft IDs of the excluded servers. The repair stops if one returns. */
   leftOut?: string[];
-  /** For `update`: the objects that change, with their diffs. */
+  /** For `update` and `roll-back`: the objects that change, with their diffs. */
   changes?: ObjectChange[];
   /** For `update` without any settings: the current ones. @remarks `type: object` */
   settings?: AppOptions;

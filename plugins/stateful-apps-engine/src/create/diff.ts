@@ -155,3 +155,62 @@ export function diffObject(before: unknown, after: unknown): string[] {
   const more = lines.length - LINES;
   return more > 0 ? [...shown, ` … and ${more} more lines`] : shown;
 }
+
+/** The fields of a pod template that often hold passwords. `value` is that of a variable or a header. */
+const PRIVATE_FIELDS = new Set([
+  'value',
+  'command',
+  'args',
+  'annotations',
+  'options',
+  'repository',
+  'volumeAttributes',
+]);
+
+/**
+ * Copies a pod template with its keys in one order, because a ControllerRevision
+ * sorts them and a StatefulSet does not. `hide` replaces each private value.
+ */
+function maskTemplate(
+  value: unknown,
+  hide: (path: string, text: string) => string,
+  path = '',
+  isPrivate = false,
+): unknown {
+  const record = asRecord(value);
+  if (isPrivate && !record) return hide(path, JSON.stringify(value));
+  if (Array.isArray(value))
+    return value.map(it =>
+      maskTemplate(it, hide, `${path}/${asRecord(it)?.name ?? ''}`),
+    );
+  if (!record) return value;
+  // The name comes first, so that the diff shows it as the parent of a change.
+  const keys = Object.keys(record)
+    .filter(key => record[key] !== null)
+    .sort()
+    .sort((a, b) => Number(b === 'name') - Number(a === 'name'));
+  return Object.fromEntries(
+    keys.map(key => [
+      key,
+      maskTemplate(
+        record[key],
+        hide,
+        `${path}/${key}`,
+        isPrivate || PRIVATE_FIELDS.has(key),
+      ),
+    ]),
+  );
+}
+
+/** The diff of a StatefulSet between two pod templates. Every viewer reads it, so private values are masked. */
+export function diffTemplates(before: object, after: object): string[] {
+  const earlier = new Map<string, Set<string>>();
+  const old = maskTemplate(before, (path, text) => {
+    earlier.set(path, (earlier.get(path) ?? new Set<string>()).add(text));
+    return '<set>';
+  });
+  const now = maskTemplate(after, (path, text) =>
+    earlier.get(path)?.has(text) === false ? '<changed>' : '<set>',
+  );
+  return diffObject({ spec: { template: old } }, { spec: { template: now } });
+}

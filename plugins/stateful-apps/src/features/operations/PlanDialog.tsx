@@ -237,7 +237,10 @@ export function PlanDialog(props: {
   const displayed = useDisplayedPlan(request, answer.value);
   const approval = useApproval(view, request, displayed, props.onApproved);
   const { plan } = displayed;
-  const current = useCurrentSettings(view, plan);
+  const current = useCurrentSettings(
+    view,
+    'settings' in request ? plan : undefined,
+  );
   const isUnedited =
     'settings' in request
       ? // Without edits, there is a plan only if a paused rollout can be finished.

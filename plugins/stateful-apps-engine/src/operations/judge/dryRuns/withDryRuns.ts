@@ -114,6 +114,7 @@ export function withDryRuns(
   return {
     ...plan,
     guards,
+    ...(dryRuns.changes && { changes: dryRuns.changes }),
     ...(risks.length > 0 && { risks }),
     ...(notChecked.length > 0 && { notChecked }),
   };

@@ -215,7 +215,7 @@ function planRollBack(subject: OperationCase): OperationResult {
     why: warnOfElection(
       subject,
       leaving,
-      `The pod template of revision ${before.revision} is restored.${image.sentence || describeChange(current, before)}${
+      `The whole pod template of revision ${before.revision} is restored.${image.sentence || describeChange(current, before)}${
         subject.source &&
         set.templateVolumes.some(it => it.source === 'configMap')
           ? ' Its ConfigMaps are not: revert them in the source first, if they have changed too.'

@@ -4,6 +4,7 @@ import {
   isPolicyDenial,
   ObjectMetadata,
   QuotaFacts,
+  RepairPlan,
 } from '../../../common';
 
 /** A write that a step declares, and what it means for a source that applies its object. */
@@ -97,6 +98,8 @@ export interface DryRuns {
   quotas?: QuotaFacts[];
   /** `statefulApps.senderOnlyPolicies`. */
   senderOnlyPolicies?: readonly string[];
+  /** What a rollback changes in the pod template. */
+  changes?: RepairPlan['changes'];
   /** Why no write could be dry-run. */
   failure?: string;
 }
