@@ -244,6 +244,32 @@ describe('the new volume', () => {
     );
   });
 
+  it('spreads replicas whose nodes are unknown, although no rule demands it', () => {
+    scaleTo(0);
+    app.claims.length = 0;
+    expect(new Set(swaps().map(it => it.fallbackNode)).size).toBe(3);
+    expect(restore().notes.join()).not.toContain('share');
+    // The planned node may lack the storage driver.
+    const { podAntiAffinity } = swaps()[0].stagingPod.spec.affinity;
+    expect(
+      podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution,
+    ).toMatchObject([{ podAffinityTerm: { topologyKey: HOST } }]);
+  });
+
+  it('names the node that its replicas are on, unless their volumes can move', () => {
+    use({ replicas: 2, nodeOf: () => 1 });
+    expect(restore().notes.join()).toContain('db-0 and db-1 may share node-1');
+    for (const it of app.persistentVolumes) delete it.pinnedToNodes;
+    expect(restore().notes.join()).not.toContain('share');
+  });
+
+  it('names the node that new volumes have to share', () => {
+    scaleTo(0);
+    app.claims.length = 0;
+    app.nodes.length = 2;
+    expect(restore().notes.join()).toMatch(/db-0 and db-2 may share node-0/);
+  });
+
   it('keeps apart from the other replicas and their new volumes', () => {
     use({ pod: APART });
     scaleTo(0);

@@ -1,4 +1,10 @@
-import { matchesNode, NodeFacts } from '../../../common';
+import {
+  groupBy,
+  listNames,
+  matchesNode,
+  NodeFacts,
+  VolumeSwap,
+} from '../../../common';
 import { findPlacement } from '../../../forecast/placement';
 import { AssessContext, IdentitySlot } from '../../../status/context';
 import { pinnedNodes } from '../../../status/nodeAffinity';
@@ -108,4 +114,21 @@ export function placeVolumes(
     });
   }
   return places;
+}
+
+/** Names the replicas that a restore may tie to one node. A volume that is known to move between nodes ties none. */
+export function sharedNodeNotes(
+  context: AssessContext,
+  swaps: readonly VolumeSwap[],
+): string[] {
+  const placed = swaps.filter(it => {
+    const volume = context.persistentVolumes.get(it.volume);
+    return it.fallbackNode && (!volume || pinnedNodes(context, volume));
+  });
+  return [...groupBy(placed, it => it.fallbackNode!)].flatMap(own => {
+    const pods = [...new Set(own.map(it => it.pod))];
+    return pods.length > 1
+      ? `The new volumes of ${listNames(pods)} may share ${own[0].fallbackNode}. With node-local storage, the loss of that node then loses all of them.`
+      : [];
+  });
 }

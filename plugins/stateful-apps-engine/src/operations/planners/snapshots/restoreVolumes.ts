@@ -35,6 +35,7 @@ import {
   otherReplicasNotes,
   startSteps,
 } from './otherReplicas';
+import { sharedNodeNotes } from './placeVolumes';
 import { planSwaps } from './planSwaps';
 import { terminatingGuard } from './replicaClaims';
 import { restoreRisks } from './restoreRisks';
@@ -132,6 +133,7 @@ function notesOf(
     ...otherReplicasNotes(context, scope),
     ...shrinkingNotes(scope),
     ...graceLimitNotes(context, swaps),
+    ...sharedNodeNotes(context, swaps),
     ...note(
       misfits.map(it => it.name),
       list =>

@@ -22,6 +22,7 @@ import {
 } from './restoreSources';
 
 const MIB = 2 ** 20;
+const HOST = 'kubernetes.io/hostname';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
@@ -117,7 +118,13 @@ function affinityOf(
 ): object {
   const { rules = [] } = separation ?? {};
   const hard = rules.filter(it => it.required && it.by === 'podAntiAffinity');
-  const soft = rules.filter(it => !hard.includes(it));
+  // The scheduler spreads a StatefulSet's pods even without a rule, but not staging pods.
+  const soft = [
+    ...rules.filter(it => !hard.includes(it)),
+    ...(rules.some(it => it.topologyKey === HOST)
+      ? []
+      : [{ topologyKey: HOST }]),
+  ];
   const avoidTaken = (key: string, nodes = place.taken) => {
     const values = nodes.flatMap(it => it.labels?.[key] ?? []);
     return values.length > 0 ? [{ key, operator: 'NotIn', values }] : [];
