@@ -74,7 +74,7 @@ const RECORDED: Record<
   ],
   NoIndexPage: [
     'web-missing-index',
-    'noindex-0 returns 403 for /: there is no index page.',
+    'noindex-0 returns 403 for /: there is no readable index page.',
   ],
   SamePage: [
     'web-same-page',

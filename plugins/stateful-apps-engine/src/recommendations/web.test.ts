@@ -32,7 +32,7 @@ describe('advice on web servers', () => {
     expect(item).toMatchObject({
       reason: 'NoIndexPage',
       severity: 'high',
-      sentence: `nginx-1 returns ${status} for /: there is no index page.`,
+      sentence: `nginx-1 returns ${status} for /: there is no readable index page.`,
       commands: [
         'kubectl -n course exec nginx-1 -c nginx -- ls -l /usr/share/nginx/html',
       ],

@@ -301,6 +301,14 @@ describe('a replica', () => {
     expect(view.identities[1]).toMatchObject({ state, reason });
   });
 
+  it.each([403, 404])('names file permissions only for 403: %s', status => {
+    const { sentence } = web((inputs, pods) => {
+      Object.assign(inputs.probes.get(pods[1].uid)!, { status });
+    }).verdict;
+    expect(sentence.includes('permissions')).toBe(status === 403);
+    expect(sentence).toContain('may still be empty');
+  });
+
   it('compares what it serves with its siblings', () => {
     expect(
       assessApp(loadFixture('web-same-page'), 1).identities.map(

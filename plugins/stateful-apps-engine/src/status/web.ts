@@ -105,7 +105,7 @@ export function emptyVolumeReason({
   const { inodesUsed } = volume;
   if (inodesUsed !== undefined && inodesUsed < INODES) {
     return {
-      why: `volume ${volume.name} has no files.`,
+      why: `Volume ${volume.name} appears to be empty.`,
       evidence: evidence(
         `Pod/${pod.name}`,
         `volume ${volume.name}, inodes used`,
@@ -117,7 +117,7 @@ export function emptyVolumeReason({
   if (set.initVolumes?.includes(volume.name)) return undefined;
   if (volume.source === 'emptyDir') {
     return {
-      why: `volume ${volume.name} starts empty in each pod, and nothing fills it.`,
+      why: `Volume ${volume.name} starts empty in each pod, and nothing fills it.`,
       evidence: evidence(
         `Pod/${pod.name}`,
         `spec.volumes[${volume.name}]`,
@@ -131,7 +131,7 @@ export function emptyVolumeReason({
     Date.parse(pod.creationTimestamp) - Date.parse(claim.creationTimestamp);
   if (before > TOGETHER_MS) return undefined;
   return {
-    why: `PVC ${claim.name} was created with this pod, and no page has been added since.`,
+    why: `PVC ${claim.name} was created with this pod, so it may still be empty.`,
     evidence: evidence(
       `PersistentVolumeClaim/${claim.name}`,
       'metadata.creationTimestamp',

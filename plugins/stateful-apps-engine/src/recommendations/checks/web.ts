@@ -29,7 +29,7 @@ export const noIndexPage: AdviceCheck = {
       severity: 'high',
       sentence: `${without
         .map(({ name, page }) => `${name} returns ${page.status} for /`)
-        .join(', ')}: there is no index page.`,
+        .join(', ')}: there is no readable index page.`,
       risk: 'Requests to that replica get an error. A new PVC starts empty.',
       remedy: `Check that ${directory} has an index.html that the server can read, and add one if it is missing.`,
       evidence: without.map(({ name, page }) =>

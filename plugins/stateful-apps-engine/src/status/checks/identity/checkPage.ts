@@ -60,14 +60,20 @@ function noPage(item: IdentityCase, page: PageView): IdentityVerdict {
   const { name } = item.slot;
   const directory = item.context.set.app.data?.path ?? 'the document root';
   const empty = emptyVolumeReason(item);
+  // A server answers 403 for a missing index page, and for one that it may not read.
+  const mayBeDenied = page.status === 403;
   return {
     state: 'needs-person',
     mode: empty ? 'EmptyVolume' : 'MissingIndex',
     reason: empty ? 'EmptyVolume' : 'MissingIndex',
-    sentence: empty
-      ? `No content to serve; / returns ${page.status}: ${empty.why}`
-      : `GET / returns ${page.status}: there is no readable index page.`,
-    next: operatorStep(`Add an index.html to ${directory} on ${name}.`),
+    sentence: `GET / returns ${page.status}: ${
+      mayBeDenied
+        ? 'the index page is missing, or file permissions keep the server from reading it'
+        : 'there is no index page'
+    }.${empty ? ` ${empty.why}` : ''}`,
+    next: operatorStep(
+      `Add an index.html to ${directory} on ${name}.${mayBeDenied ? " If it exists, let the server's user read it and its directory." : ''}`,
+    ),
     evidence: [
       evidence(`Pod/${name}`, 'GET /', page.status, page.probedAt),
       ...(empty ? [empty.evidence] : []),
