@@ -182,7 +182,7 @@ export interface ContainerFacts {
   message?: string;
   exitCode?: number;
   startedAt?: string;
-  /** When it terminated. Absent for an ordinary init container. */
+  /** When it terminated. */
   finishedAt?: string;
   /** Its own `restartPolicy`, unless that is `Always`. Absent for an init container. */
   restartPolicy?: 'Never' | 'OnFailure';

@@ -4,6 +4,7 @@ import {
   insertLogEntries,
   LogEntry,
   PodFacts,
+  projectObject,
 } from '../common';
 import {
   HeldLogEntry,
@@ -266,3 +267,19 @@ it.each([
     expect(whenContainerEnded(pods, source)).toBe(at);
   },
 );
+
+it('dates the exit of an init container', () => {
+  const finishedAt = '2026-11-22T09:00:00Z';
+  const state = { terminated: { exitCode: 0, finishedAt } };
+  const pods = [
+    projectObject('pods', {
+      metadata: { name: 'web-0', namespace: 'course', uid: 'a' },
+      spec: { initContainers: [{ name: 'html' }], containers: [] },
+      status: {
+        initContainerStatuses: [{ name: 'html', containerID: 'c://1', state }],
+      },
+    })!,
+  ];
+  const [source] = logSourcesOf(pods, { previous: false });
+  expect(whenContainerEnded(pods, source)).toBe(finishedAt);
+});

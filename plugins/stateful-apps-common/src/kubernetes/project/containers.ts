@@ -47,8 +47,7 @@ function addState(facts: ContainerFacts, status: Record<string, unknown>) {
   const startedAt = asTimestamp(details?.startedAt);
   if (startedAt) facts.startedAt = startedAt;
   const finishedAt = asTimestamp(details?.finishedAt);
-  if (finishedAt && (!facts.init || facts.sidecar))
-    facts.finishedAt = finishedAt;
+  if (finishedAt) facts.finishedAt = finishedAt;
 }
 
 const RESTARTS: readonly unknown[] = ['Restart', 'RestartAllContainers'];
