@@ -64,6 +64,16 @@ it.each([0, 1, 2])(
 );
 
 describe('the plan for hosts that are confirmed off', () => {
+  it('dates the outage from the failed writes, not from the confirmation', () => {
+    const inputs = dead();
+    const since = '2026-01-01T09:57:00Z';
+    const outage = { since, lastFailedAt: inputs.now, failedMs: 0 };
+    const { guards } = planRepair({ ...inputs, outageClock: { outage } })!;
+    expect(guards.map(it => it.sentence).join()).toContain(
+      `The outage began at ${since}.`,
+    );
+  });
+
   it('gives up their PVCs and pods between the backup and peers.json', () => {
     const { steps, risks } = planRepair(dead())!;
     expect(steps.slice(0, 3).map(it => it.action?.type)).toEqual([

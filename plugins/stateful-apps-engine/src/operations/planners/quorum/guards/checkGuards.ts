@@ -3,6 +3,7 @@ import {
   GuardResult,
   listNames,
   serverRequestCommand,
+  wholeSeconds,
 } from '../../../../common';
 import { timeSince } from '../../../../status/contextQueries';
 import { evidence } from '../../../../status/evidence';
@@ -86,9 +87,15 @@ export const quorumLostGuard: Guard = {
         ...found,
       };
     }
+    // Writes fail long before the loss is certain, which can take a confirmation of the hosts.
+    const failedAt = context.inputs.outageClock?.outage?.since ?? '';
+    const began =
+      Date.parse(failedAt) < Date.parse(since!)
+        ? wholeSeconds(failedAt)
+        : since;
     return {
       outcome: 'pass',
-      sentence: `${consul.quorum.sentence} The outage began at ${since}.`,
+      sentence: `${consul.quorum.sentence} The outage began at ${began}.`,
       ...found,
     };
   },
