@@ -106,7 +106,7 @@ function consulSentences(
     case 'data-lost':
       return simulation.pods.size > 0
         ? ['All data is lost: an empty cluster replaces this one.']
-        : ['All data is lost.'];
+        : ['All data is lost.', ...absentees(simulation)];
     default:
       return counted;
   }
@@ -136,7 +136,10 @@ function otherSentences(
             ...absentees(simulation),
           ];
     case 'data-lost':
-      return simulation.steps.flatMap(step => step.lost).slice(0, 1);
+      return [
+        ...simulation.steps.flatMap(step => step.lost).slice(0, 1),
+        ...(outage ? [outage] : absentees(simulation)),
+      ];
     default:
       return absentees(simulation);
   }

@@ -174,3 +174,13 @@ it.each([
   expect(JSON.stringify([risks, notes])).toMatch(said);
   expect(JSON.stringify([risks, notes])).not.toMatch(unsaid);
 });
+
+it.each([
+  { emptyDirs: { data: '/data' } },
+  { image: 'nginx', emptyDirs: { html: '/usr/share/nginx/html' } },
+])('names the lost data and the outage of a drained, pinned %j', shape => {
+  const pod = { nodeSelector: { 'kubernetes.io/hostname': 'node-0' } };
+  const { sentence } = ask({ ...shape, replicas: 1, claims: {}, pod }, DRAIN);
+  expect(sentence).toMatch(/lost|loses/);
+  expect(sentence).toContain('The app is down until node-0 is uncordoned.');
+});
