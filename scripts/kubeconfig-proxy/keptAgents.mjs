@@ -23,7 +23,7 @@ function keyOf(options) {
 }
 
 /**
- * client-node creates an agent per request, so no connection would be reused.
+ * Each request comes with a new agent, so no connection would be reused.
  * This keeps the first agent until the certificates change, and then closes its
  * connections.
  */

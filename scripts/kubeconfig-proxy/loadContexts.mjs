@@ -33,6 +33,14 @@ function tokenFromFile(folder, files) {
   };
 }
 
+/** client-node caches an agent with its first certificate. `keptAgents` keeps one only until that is renewed. */
+class RenewingKubeConfig extends KubeConfig {
+  createAgent(...options) {
+    this.agentCache.clear();
+    return super.createAgent(...options);
+  }
+}
+
 /**
  * Loads a kubeconfig with client-node and adds support for `tokenFile`, which
  * it ignores.
@@ -44,7 +52,7 @@ function readKubeConfig(source, folder) {
     if (tokenFile && !others.token) tokenFiles.set(name, tokenFile);
     return { name, user: others };
   });
-  const kubeConfig = new KubeConfig();
+  const kubeConfig = new RenewingKubeConfig();
   kubeConfig.addAuthenticator(tokenFromFile(folder, tokenFiles));
   kubeConfig.loadFromString(stringify({ ...source, users }));
   kubeConfig.makePathsAbsolute(folder);

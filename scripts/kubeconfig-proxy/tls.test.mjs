@@ -120,6 +120,24 @@ test('a client certificate is shown, whether it is in the kubeconfig, in files o
   }
 });
 
+test('a renewed client certificate replaces the earlier one', async () => {
+  const file = kubeconfig(`https://127.0.0.1:${apiServer.address().port}`);
+  const context = loadContexts(file, assert.fail).find(
+    it => it.name === 'plugin',
+  );
+  proxies.set('renewed', await startProxy(context, TOKENS));
+  const untrusted = makeCertificates().client;
+  const status = {
+    clientCertificateData: untrusted.cert,
+    clientKeyData: untrusted.key,
+    expirationTimestamp: '2020-01-01T00:00:00Z',
+  };
+  write('credential.json', JSON.stringify({ status }));
+  assert.equal((await ask('renewed')).status, 503);
+  write('credential.json', CREDENTIAL);
+  assert.equal((await ask('renewed')).status, 200);
+});
+
 test('a context without a client certificate is not served, and shows none of another', async () => {
   served.length = 0;
   const response = await ask('nobody');
