@@ -50,9 +50,8 @@ spec:
               kind: [Group, User]
         replicas:
           title: Replicas
-          description: Each replica serves its own HTML files.
+          description: Each replica serves its own HTML files. If empty, 2, or as many as a deleted app of this name had.
           type: integer
-          default: 2
           minimum: 1
           maximum: 50
           errorMessage: must be a whole number from 1 to 50.

@@ -77,7 +77,8 @@ it.each([
   await startEdited(input);
   await remove();
   expect(await create(inline({ 0: 'other' }))).toContain('overwritePages');
-  expect(await create(GIT)).toContain('overwritePages');
+  const other = { html: { ...GIT.html, ref: 'other' } };
+  expect(await create(other)).toContain('overwritePages');
   expect(await create({ replicas: 3, ...GENERATED })).toBe('');
   expect(await page(0)).toBe('edited');
   expect(await page(2)).toContain('<h1>app-2</h1>');
@@ -92,6 +93,18 @@ it.each([
   await remove();
   expect(await create({ overwritePages: true })).toBe('');
   expect(await page(0)).toContain('<h1>app-0</h1>');
+});
+
+it.each([
+  ['inline', inline({ 0: 'first', 2: 'third' })],
+  ['Git', GIT],
+])('returns with its last replicas and %s pages', async (_, input) => {
+  await startEdited({ ...input, replicas: input === GIT ? 1 : 3 });
+  const { replicas, template } = set().spec;
+  await remove();
+  expect(await create({})).toBe('');
+  expect(set().spec).toMatchObject({ replicas, template });
+  expect(await page(0)).toBe('edited');
 });
 
 it('is refused where an update is', async () => {

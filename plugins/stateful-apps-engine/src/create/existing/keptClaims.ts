@@ -146,10 +146,10 @@ export function describeKeptApp(
   };
 }
 
-/** The pages are on the PVCs, and `minQuorum` suits only the last number of servers. */
+/** A request that names pages or overwrites them needs no earlier ones. `minQuorum` suits only the last number of servers. */
 function lastSettings(request: CreateAppRequest, last: AppOptions) {
   const omitted = [
-    'html',
+    ...(request.overwritePages || isGiven(request, 'html') ? ['html'] : []),
     ...(isGiven(request, 'servers') ? ['minQuorum'] : []),
   ];
   return Object.fromEntries(

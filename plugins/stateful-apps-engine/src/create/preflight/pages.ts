@@ -23,13 +23,20 @@ export function pagesLossFinding(
       };
 }
 
-/** Nothing shows which pages the PVCs of a deleted app hold, so any others may differ. */
+/** Only its last settings show which pages the PVCs of a deleted app hold. A pod keeps the files of an unchanged source. */
 function keptPagesFindings(
   facts: PreflightFacts,
   options: NginxOptions,
 ): PreflightFinding[] {
-  const { filledOrdinals = [], request } = facts;
+  const { request, kept } = facts;
   if (options.volume.type !== 'claim') return [];
+  const last = kept?.last?.kind === 'nginx' ? kept.last : undefined;
+  const filledOrdinals = (facts.filledOrdinals ?? []).filter(
+    ordinal =>
+      !last ||
+      sourceOf(last, ordinal) === undefined ||
+      sourceOf(last, ordinal) !== sourceOf(options, ordinal),
+  );
   const isWritten = (ordinal: number) =>
     sourceOf(options, ordinal) !== undefined ||
     (request.overwritePages === true && ordinal < options.replicas);

@@ -132,6 +132,25 @@ function askFor(missing: string[]): PreflightFinding {
   };
 }
 
+/** A form cannot show the last settings, so the preflight names them. */
+function keptNginxFindings({
+  request: { options },
+  kept,
+}: PreflightFacts): PreflightFinding[] {
+  if (options.kind !== 'nginx' || kept?.last?.kind !== 'nginx') return [];
+  const [before, after] = [kept.last, options].map(
+    it => `replicas: ${it.replicas}, pages: ${it.html.source}`,
+  );
+  return [
+    {
+      check,
+      level: 'warning',
+      sentence: `The app is recreated over its PVCs, with ${after}.${before === after ? '' : ` It last had ${before}.`}`,
+      next: 'Omitted inputs have the values that it last had.',
+    },
+  ];
+}
+
 /** A deleted cluster's clients depend on these settings, and its data on the version. */
 function keptFindings({ request, kept }: PreflightFacts): PreflightFinding[] {
   const { options } = request;
@@ -293,6 +312,10 @@ export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
     ...pagesFindings(facts),
     ...(statefulSetExists(facts)
       ? runningAppFindings(facts)
-      : [...reuseFindings(facts), ...keptFindings(facts)]),
+      : [
+          ...reuseFindings(facts),
+          ...keptFindings(facts),
+          ...keptNginxFindings(facts),
+        ]),
   ];
 }

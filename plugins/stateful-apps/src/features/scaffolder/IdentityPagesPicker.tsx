@@ -3,7 +3,7 @@ import FormControl from '@material-ui/core/FormControl';
 import FormLabel from '@material-ui/core/FormLabel';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
-import { useEffect, useRef } from 'react';
+import { useRef } from 'react';
 import { RadioChoice } from '../../components/RadioChoice';
 import { useText } from '../../hooks/useText';
 import { gitProblem } from './problems';
@@ -105,9 +105,10 @@ export function IdentityPagesPicker(
 ) {
   const { formContext, formData, idSchema, onChange, uiSchema } = props;
   const t = useText();
-  const { source, pages = {}, repository, ref } = formData ?? {};
+  // An untouched field stays empty, so that a recreated app gets its last pages.
+  const { source = 'generated', pages = {}, repository, ref } = formData ?? {};
   const path = uiSchema['ui:options']?.replicasField ?? 'replicas';
-  const replicas = Number(readPath(formContext?.formData, path) ?? 1);
+  const replicas = Number(readPath(formContext?.formData, path) ?? 2);
   // A single arrow key switches the source, so keep each source's input.
   const drafts = useRef<Partial<Record<string, PagesValue>>>({});
   const choose = (next: string) => {
@@ -115,16 +116,12 @@ export function IdentityPagesPicker(
     onChange(drafts.current[next] ?? { source: next as PagesValue['source'] });
   };
 
-  useEffect(() => {
-    if (!source) onChange({ source: 'generated' });
-  }, [source, onChange]);
-
   return (
     <FormControl component="fieldset" margin="normal" fullWidth>
       <FormLabel component="legend">{t('create.pages.title')}</FormLabel>
       <RadioGroup
         name={idSchema.$id}
-        value={source ?? ''}
+        value={source}
         onChange={(_, next) => choose(next)}
       >
         {SOURCES.map(value => (

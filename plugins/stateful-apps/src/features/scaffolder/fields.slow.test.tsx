@@ -308,7 +308,8 @@ describe('the scaffolder fields', () => {
           data={{ replicas: 2 }}
         />,
       );
-      expect(data().html).toEqual({ source: 'generated' });
+      expect(screen.getByLabelText(/^Generated/)).toBeChecked();
+      expect(data().html).toBeUndefined();
       await userEvent.click(screen.getByLabelText(/^Inline HTML/));
       expect(screen.getAllByRole('textbox')).toHaveLength(2);
       await userEvent.type(
