@@ -50,9 +50,12 @@ const dataUnconfirmed: Finder = context =>
 
 const noData: Finder = context => {
   const { claims, offClaims, isInMemory } = appData(context);
-  // Only its PVCs show whether an app without replicas has data.
+  // Only its PVCs and snapshots show whether an app without replicas has data.
   const isKnown =
-    context.slots.length > 0 || isLive(context, 'persistentvolumeclaims');
+    context.slots.length > 0 ||
+    (isLive(context, 'persistentvolumeclaims') &&
+      (context.set.claimTemplates.length === 0 ||
+        !inGaps(context, 'Unreadable')));
   return isKnown && !isInMemory && claims.length + offClaims.length === 0
     ? { reason: 'No volume holds data.' }
     : undefined;

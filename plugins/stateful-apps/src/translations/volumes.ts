@@ -4,6 +4,9 @@ export const volumesMessages = {
   description:
     'One row per PersistentVolumeClaim (PVC), and per data path that has no PVC.',
   none: 'The pods have no volumes that hold data.',
+  stopped:
+    'The app has 0 replicas. These PVCs keep its data, and a scale-up mounts them again.',
+  stoppedWithout: 'The app has 0 replicas, and no PVC of a replica was found.',
   volume: 'PVC',
   boundTo: 'PV {{name}}',
   replica: 'Replica',

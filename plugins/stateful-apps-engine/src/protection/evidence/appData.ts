@@ -30,8 +30,13 @@ export const appData = memoize((context: AssessContext): AppData => {
     );
     return new Set(claimNames(context, slot, volumes)).size > 1;
   };
+  // A stopped app without PVCs still has the data of its snapshots.
+  const claims =
+    slots.length > 0
+      ? slots.flatMap(slot => dataClaims(context, slot))
+      : (context.inputs.snapshots?.items ?? []).flatMap(it => it.claim ?? []);
   return {
-    claims: [...new Set(slots.flatMap(slot => dataClaims(context, slot)))],
+    claims: [...new Set(claims)],
     offClaims: slots
       .flatMap(slot => dataVolumes(context, slot))
       .filter(

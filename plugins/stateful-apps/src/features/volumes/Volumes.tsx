@@ -10,7 +10,7 @@ import { useText } from '../../hooks/useText';
 import { Fact } from '../../model/Fact';
 import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
-import { retentionFacts, VolumeRow, volumeRows } from './model';
+import { keptClaims, retentionFacts, VolumeRow, volumeRows } from './model';
 import { SnapshotCopy } from './SnapshotCopy';
 import { ReplacedVolumes, Snapshots } from './Snapshots';
 
@@ -35,6 +35,22 @@ function LeftoverClaims(props: { claims: ClaimView[] }) {
         )}
       />
     </Section>
+  );
+}
+
+/** The PVCs of an app with 0 replicas. They are its data, so none is offered for deletion. */
+function StoppedClaims(props: { claims: ClaimView[]; hasPods: boolean }) {
+  const { claims, hasPods } = props;
+  const t = useText();
+  const isEmpty = claims.length === 0;
+  if (isEmpty && hasPods) return null;
+  return (
+    <>
+      <Typography variant="body2">
+        {t(isEmpty ? 'volumes.stoppedWithout' : 'volumes.stopped')}
+      </Typography>
+      {!isEmpty && <ClaimTable label={t('overview.kept')} claims={claims} />}
+    </>
   );
 }
 
@@ -67,15 +83,19 @@ export function Volumes({ view }: { view: AppView }) {
   const t = useText();
   const rows = volumeRows(view, t);
   const retention = retentionFacts(view, t);
+  const kept = keptClaims(view);
   return (
     <>
       <Section title={t('volumes.title')} isTitleHidden>
         <OfferButtons of="rescue-claim" />
         <OfferButtons matches={it => 'size' in it} />
-        {rows.length === 0 ? (
-          <Typography variant="body2">{t('volumes.none')}</Typography>
+        {rows.length > 0 && <VolumeTable rows={rows} asOf={view.asOf} />}
+        {view.set.replicas === 0 ? (
+          <StoppedClaims claims={kept} hasPods={rows.length > 0} />
         ) : (
-          <VolumeTable rows={rows} asOf={view.asOf} />
+          rows.length === 0 && (
+            <Typography variant="body2">{t('volumes.none')}</Typography>
+          )
         )}
         {view.usageUnknown && rows.length > 0 && (
           <Typography variant="body2" color="textSecondary">
@@ -92,7 +112,9 @@ export function Volumes({ view }: { view: AppView }) {
         claims={view.leftoverClaims.filter(it => it.replacedIn)}
       />
       <LeftoverClaims
-        claims={view.leftoverClaims.filter(it => !it.replacedIn)}
+        claims={view.leftoverClaims.filter(
+          it => !it.replacedIn && !kept.includes(it),
+        )}
       />
     </>
   );

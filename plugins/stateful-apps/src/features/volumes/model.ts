@@ -1,8 +1,10 @@
 import {
   AppView,
+  ClaimView,
   IdentityView,
   VolumeView,
 } from '@stateful-apps/backstage-plugin-common';
+import { parseAsideClaim } from '@stateful-apps/backstage-plugin-common/internal';
 import { Fact } from '../../model/Fact';
 import { claimSize } from '../../model/format';
 import { visibleText } from '../../model/text';
@@ -93,6 +95,13 @@ function volumeRow(
     reclaimPolicy: ofClaim(claim?.reclaimPolicy, unknown),
     durability: pick('survival', 'pinned'),
   };
+}
+
+/** The PVCs that an app with 0 replicas starts on again. */
+export function keptClaims({ set, leftoverClaims }: AppView): ClaimView[] {
+  return set.replicas === 0
+    ? leftoverClaims.filter(it => !parseAsideClaim(it.name))
+    : [];
 }
 
 /** What `persistentVolumeClaimRetentionPolicy` does. Empty if the app has no PVC. */

@@ -64,6 +64,17 @@ describe('volume operations', () => {
     ).toBeVisible();
   });
 
+  it('shows the PVCs of a stopped app as its data', async () => {
+    show('/?tab=volumes', inputs => {
+      withSnapshots(inputs).statefulSet.replicas = 0;
+      inputs.pods = [];
+    });
+    expect(await screen.findByText(/These PVCs keep its data/)).toBeVisible();
+    expect(screen.getByText('www-web-1')).toBeVisible();
+    expect(screen.getByText('www-web-1-first')).toBeVisible();
+    expect(screen.queryByText(/no volumes|Leftover|^Delete…/)).toBeNull();
+  });
+
   it('opens the copy of one replica', async () => {
     const backend = show('/?tab=volumes', withSnapshots);
     await user.click(
