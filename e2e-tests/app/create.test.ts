@@ -283,6 +283,7 @@ test('a created app is changed on its tab, and then deleted', async ({
     async it => it.url().includes('/apps?') && !(await it.json()).items?.length,
   );
   await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(page).toHaveURL(/\/stateful-apps\/practice\/course\/notes$/);
   await expect(page.getByText(/^course\/notes on .* was deleted$/)).toBeVisible(
     SOON,
   );

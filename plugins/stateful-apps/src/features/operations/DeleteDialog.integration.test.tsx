@@ -1,13 +1,16 @@
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
+import { useLocation } from 'react-router-dom';
 import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { DeleteDialog } from './DeleteDialog';
 
 const server = mockServer();
 
-it('names the cluster, and counts the kept PVCs afterwards', async () => {
+const Location = () => <p>At {useLocation().pathname}</p>;
+
+it('names the cluster, counts the kept PVCs afterwards, and ends on the page of the app', async () => {
   const changes = [
     ['deleted', 'StatefulSet', 'web'],
     ['kept', 'Secret', 'key'],
@@ -16,12 +19,21 @@ it('names the cluster, and counts the kept PVCs afterwards', async () => {
   ].map(([change, kind, name]) => ({ change, object: { kind, name } }));
   server.use(http.all('*', () => HttpResponse.json({ changes })));
   const app = { cluster: 'prod', namespace: 'shop', name: 'web' };
-  renderWithBackend(<DeleteDialog app={app} onClose={() => {}} />);
+  renderWithBackend(
+    <>
+      <DeleteDialog app={app} onClose={() => {}} />
+      <Location />
+    </>,
+  );
   await screen.findByText('Destroyed');
+  await userEvent.click(screen.getByRole('button', { name: 'Close' }));
+  expect(screen.getByText('At /')).toBeInTheDocument();
   expect(screen.getByText('shop/web on prod')).toBeVisible();
   await userEvent.type(screen.getByLabelText('Type web to confirm'), 'web');
   await userEvent.click(screen.getByRole('button', { name: 'Delete web' }));
   expect(await screen.findByText('Deleted; 2 PVCs kept.')).toBeVisible();
+  await userEvent.click(screen.getByRole('button', { name: 'Close' }));
+  await screen.findByText('At /stateful-apps/prod/shop/web');
 });
 
 it('lists the backups and volumes that outlast the PVCs', async () => {

@@ -16,11 +16,13 @@ import {
   DeleteAppResult,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  appPagePath,
   describeUnknown,
   listKept,
   nameObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { useCallback, useContext, useId, useState } from 'react';
+import { useNavigate } from 'react-router-dom';
 import useAsync from 'react-use/esm/useAsync';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { errorMessage } from '../../api/errors';
@@ -120,10 +122,15 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
     [send, showsLoss],
   );
   const error = deletion.error ?? dryRun.error;
-  // The page behind the dialog lists what remains of a deleted app.
+  const navigate = useNavigate();
+  // The entity can go with its app. The app's own page stays, and lists what remains.
+  const finish = () => {
+    onClose();
+    navigate(appPagePath(props.app), { replace: true });
+  };
   const unknown = useLostResponse(deletion.error, () =>
     api.getApp({ cluster, namespace, name }).catch(failure => {
-      if (failure.statusCode === 404) onClose();
+      if (failure.statusCode === 404) finish();
     }),
   );
   const title = t('repair.deletion.name', {
@@ -137,10 +144,11 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
       </Typography>
     </DialogTitle>
   );
-  const close = <Button onClick={onClose}>{t('repair.close')}</Button>;
+  const leave = deletion.value ? finish : onClose;
+  const close = <Button onClick={leave}>{t('repair.close')}</Button>;
   if (deletion.value) {
     return (
-      <Dialog open fullWidth onClose={onClose} aria-labelledby={id}>
+      <Dialog open fullWidth onClose={leave} aria-labelledby={id}>
         {heading}
         <DialogContent dividers>
           <FollowUp tasks={deletion.value.followUp} />
