@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { parse } from 'yaml';
 import { root } from '../lib/paths.mjs';
+import { makeFail } from '../practice/makeFail.mjs';
 
 const EXPORT = /^export KUBECONFIG=(.+)$/;
 
@@ -23,7 +24,7 @@ function printedKubeconfig(command) {
   });
 }
 
-test('npm run practice-cluster prints the kubeconfig that leads to its cluster', async t => {
+test('npm run practice-cluster prints the kubeconfig that leads to its cluster, and changes its nodes', async t => {
   const command = spawn('npm', ['run', 'practice-cluster'], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -45,4 +46,10 @@ test('npm run practice-cluster prints the kubeconfig that leads to its cluster',
   );
   const { items } = await response.json();
   assert.ok(items.some(({ metadata }) => metadata.name === 'consul'));
+
+  const { port } = new URL(clusters[0].cluster.server);
+  const fail = line => makeFail([...line.split(' '), '--port', port]);
+  await fail('node add node-4');
+  await assert.rejects(fail('node add node-100'), /Cannot add node-100/);
+  await assert.rejects(fail('node stop node-9'), /no such node.*node-4/);
 });

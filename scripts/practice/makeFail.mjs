@@ -6,11 +6,12 @@ import { parseFailure } from './parseFailure.mjs';
 export async function makeFail(args) {
   const { port, requests } = parseFailure(args);
   const { url, adminToken } = await findPracticeCluster(port);
+  const authorization = `Bearer ${adminToken}`;
   for (const { said, method, path, body, isDone, refusal } of requests) {
     const response = await fetch(url + path, {
       method,
       headers: {
-        authorization: `Bearer ${adminToken}`,
+        authorization,
         'content-type':
           method === 'PATCH'
             ? 'application/merge-patch+json'
@@ -20,8 +21,12 @@ export async function makeFail(args) {
     });
     const answer = await response.json();
     if (!response.ok) throw new Problem(`${answer.message}.`);
-    if (isDone && !isDone(answer)) {
-      const known = Object.keys(answer.data).join(', ');
+    // The response repeats the request. Only a later read shows what the cluster made of it.
+    const result =
+      isDone &&
+      (await (await fetch(url + path, { headers: { authorization } })).json());
+    if (result && !isDone(result)) {
+      const known = Object.keys(result.data).join(', ');
       throw new Problem(
         refusal ?? `The cluster has no such node. Valid names: ${known}.`,
       );
