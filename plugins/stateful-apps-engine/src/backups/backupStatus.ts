@@ -5,6 +5,22 @@ const OVERDUE_MS = 15 * MINUTE_MS;
 const FIRST_RETRY_MS = 30_000;
 const MAX_RETRY_MS = 10 * MINUTE_MS;
 
+interface Attempt {
+  attempt: number;
+  state: string;
+  finishedAt?: string;
+}
+
+/** When a failed attempt is repeated, in milliseconds since the epoch. @internal */
+export function retryTimeOf(last: Attempt | undefined): number | undefined {
+  if (last?.state !== 'failed' || !last.finishedAt) return undefined;
+  const delay = Math.min(
+    FIRST_RETRY_MS * 2 ** (last.attempt - 1),
+    MAX_RETRY_MS,
+  );
+  return Date.parse(last.finishedAt) + delay;
+}
+
 /**
  * The number of the attempt to start now for an automatic backup, or
  * `undefined` if the last attempt is running, succeeded or failed too recently.
@@ -12,18 +28,11 @@ const MAX_RETRY_MS = 10 * MINUTE_MS;
  * @internal
  */
 export function nextBackupAttempt(
-  last: { attempt: number; state: string; finishedAt?: string } | undefined,
+  last: Attempt | undefined,
   now: number,
 ): number | undefined {
   if (!last) return 1;
-  if (last.state !== 'failed' || !last.finishedAt) return undefined;
-  const delay = Math.min(
-    FIRST_RETRY_MS * 2 ** (last.attempt - 1),
-    MAX_RETRY_MS,
-  );
-  return now >= Date.parse(last.finishedAt) + delay
-    ? last.attempt + 1
-    : undefined;
+  return now >= (retryTimeOf(last) ?? Infinity) ? last.attempt + 1 : undefined;
 }
 
 /** The state of an app's backups. An invalid schedule counts as overdue, because its backups do not come. @internal */

@@ -265,6 +265,9 @@ export class BackupService {
     if (schedule.error) return { text, source, error: schedule.error };
     const isRunning = isActive(schedule) && !this.options.storage.storeError;
     const dueAt = isRunning ? state.backup_due_at : null;
-    return { text, source, nextAt: dueAt ?? undefined };
+    // Only the scheduler knows when it retries a failed run.
+    const retryAt =
+      dueAt && state.last_error && record.view.protection?.schedule?.nextAt;
+    return { text, source, nextAt: retryAt || dueAt || undefined };
   }
 }

@@ -3,7 +3,7 @@ import {
   BackupTrigger,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { nextBackupAttempt } from '@stateful-apps/engine/backups';
+import { nextBackupAttempt, retryTimeOf } from '@stateful-apps/engine/backups';
 import { Clock } from '../../lib/clock';
 import { OutageLog } from '../../lib/database/OutageLog';
 import { AppRecord, AppStore } from '../../status/AppStore';
@@ -142,16 +142,21 @@ export class BackupScheduler {
     for (const { key, record, strategy } of apps) {
       if (this.#isStopped) return;
       const set = setKeyOf(record);
+      let retryAt: number | undefined;
       const turn: Turn = {
         key,
         record,
         state: stateOf(set),
         repair: running.find(it => isOfSet(it, set)),
-        attempt: (...parameters) => this.#attempt(record, ...parameters),
+        attempt: async (trigger, ...others) => {
+          const last = await this.#attempt(record, trigger, ...others);
+          if (trigger === 'schedule') retryAt = retryTimeOf(last);
+          return last;
+        },
       };
       try {
         const state = await strategy.poll(turn);
-        const reading = await strategy.read(turn, state);
+        const reading = withRetry(await strategy.read(turn, state), retryAt);
         statuses.set(record.view.ref, set.setUid, reading, clock.elapsed());
       } catch (error) {
         errors.push(error);
@@ -175,4 +180,15 @@ export class BackupScheduler {
     }
     return last;
   }
+}
+
+/** A failed run stays due, and the next one is its retry. */
+function withRetry(reading: Reading, retryAt = 0): Reading {
+  const { timing } = reading.known;
+  if (!timing || !(Date.parse(timing.nextAt ?? '') < retryAt)) return reading;
+  const nextAt = new Date(retryAt).toISOString();
+  return {
+    ...reading,
+    known: { ...reading.known, timing: { ...timing, nextAt } },
+  };
 }

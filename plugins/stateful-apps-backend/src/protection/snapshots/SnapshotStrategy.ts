@@ -10,6 +10,7 @@ import {
   planScheduledSet,
   retrySpacingMs,
   ScheduledSetPlan,
+  scheduledSetName,
   scheduledSets,
   SET_SPACING_MS,
   SetOutcome,
@@ -22,7 +23,12 @@ import { BackupStrategy, Turn } from '../scheduler/BackupScheduler';
 import { BackupSlots } from '../scheduler/BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from '../scheduler/BackupStates';
 import { Reading } from '../scheduler/BackupStatuses';
-import { dueAfter, isOutdated, syncDueTime, timingOf } from '../scheduler/dueTimes';
+import {
+  dueAfter,
+  isOutdated,
+  syncDueTime,
+  timingOf,
+} from '../scheduler/dueTimes';
 import { RunTracker } from '../scheduler/RunTracker';
 import { isActive, Schedule, scheduleOf } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from '../snapshotSettings';
@@ -54,6 +60,8 @@ interface Seen extends Omit<ScheduledSetPlan, 'action'> {
   lastAt?: string;
   /** When the newest set of any installation was started. */
   startedAt: number;
+  /** The name for a set of this minute, if an earlier StatefulSet has used it. */
+  takenName?: string;
   /** How the open set has ended. */
   outcome?: SetOutcome;
 }
@@ -248,6 +256,7 @@ export class SnapshotStrategy implements BackupStrategy {
     const { tracker, writer, slots, clock } = this.options;
     const { backup_due_at: dueAt, set_started_at: last } = state;
     if (!slots.isFree(turn.record.view.ref.cluster, 'schedule')) return;
+    if (seen.takenName === scheduledSetName(isoTime(clock))) return;
     const earliest = this.#earliestStart(state, seen);
     const waited = clock.now() - Math.max(Date.parse(dueAt!), earliest);
     if (waited < (seen.mayPass ? SETTLING_MS : 0)) return;
@@ -354,6 +363,9 @@ export class SnapshotStrategy implements BackupStrategy {
       isSkipped: !action && !plan.error,
       lastAt: sets.find(it => it.isComplete)?.snapshots[0].takenAt,
       startedAt: sets[0]?.at ?? 0,
+      takenName: inputs.snapshots?.items.find(
+        it => it.set === scheduledSetName(inputs.now),
+      )?.set,
       outcome:
         startedAt && isKnown
           ? outcomeOfSet(

@@ -82,3 +82,26 @@ it('calls a set running until it is ready, and lists how each run ended', async 
   expect(rig.protectionOf(app).schedule?.isRunning).toBeUndefined();
   expect(await states()).toEqual(['failed', 'succeeded']);
 });
+
+it('shows when a run that could not start is retried', async () => {
+  const app = rig.addApp('24h');
+  await rig.pass(0, 4);
+  app.isStale = true;
+  await rig.pass(24 * HOUR + 11 * MINUTE);
+  await rig.repeat(4, 11 * MINUTE);
+  const { state, schedule } = rig.protectionOf(app);
+  expect(state).not.toBe('protected');
+  expect(Date.parse(schedule!.nextAt!)).toBeGreaterThan(rig.clock.now());
+});
+
+it('waits for the next minute if an earlier StatefulSet has a set of this one', async () => {
+  const app = rig.addApp('24h');
+  await rig.pass(0, 4);
+  const before = creations();
+  app.recreate({ byOperation: false });
+  await rig.pass(0, 4);
+  expect(creations()).toBe(before);
+  await rig.pass(MINUTE, 4);
+  expect(creations()).toBe(2 * before);
+  expect(rig.protectionOf(app).state).toBe('protected');
+});
