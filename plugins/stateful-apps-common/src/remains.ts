@@ -69,3 +69,20 @@ export function describeUnknown(
   if (unknown.length === 0) return undefined;
   return `These could not be checked, and may remain: ${unknown.map(it => PLURALS[it]).join(', ')}.`;
 }
+
+const COPIES = [
+  'claims',
+  'volumes',
+  'snapshots',
+  'snapshotContents',
+  'remoteSnapshots',
+  'backups',
+] as const;
+
+/** Whether every place for an app's data was checked, and none has any. */
+export function hasLeftNoData(remains: AppRemains): boolean {
+  return (
+    !remains.restores?.length &&
+    COPIES.every(it => !remains[it]?.length && !remains.unknown.includes(it))
+  );
+}

@@ -139,7 +139,14 @@ export class DeletedApps {
     credentials?: BackstageCredentials,
   ): Promise<DeletedAppView> {
     const { ref, deletedAt = '' } = app;
-    return { ref, deletedAt, ...(await this.#remains(app, credentials)) };
+    const { owners, schedule } = app.last;
+    return {
+      ref,
+      deletedAt,
+      ...(owners.length > 0 && { owners }),
+      ...(schedule && { schedule }),
+      ...(await this.#remains(app, credentials)),
+    };
   }
 
   /** What outlasts a deletion through this plugin, or its dry run. */

@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
+  ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
   AppView,
   KUBERNETES_ID_ANNOTATION,
@@ -45,6 +46,8 @@ export interface KnownApp {
     claims: string[];
     /** The UIDs of those PVCs. Absent in the records of earlier releases. */
     claimUids?: string[];
+    /** The value of its schedule annotation. */
+    schedule?: string;
     /** Whether it had PVCs, backups or Consul data at any time. */
     hadData: boolean;
   };
@@ -361,6 +364,7 @@ function rowOf(
         : [...new Set(owners)],
     claims: [...claims].slice(-MAX_CLAIMS),
     claimUids: [...claimUids].slice(-MAX_CLAIMS),
+    schedule: statefulSet.annotations[ANNOTATION_BACKUP_SCHEDULE],
     hadData: earlier?.hadData || hasData(view),
   };
   return {

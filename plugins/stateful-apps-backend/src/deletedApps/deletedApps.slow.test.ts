@@ -111,7 +111,7 @@ it('reports a deleted app to those who could read it, and notifies its owners on
   const { deleted, problems } = await ofEntity();
   expect(problems).toBeUndefined();
   expect(deleted).toMatchObject([
-    { claims: { length: 3 }, backups: [{ id: backupId }] },
+    { claims: { length: 3 }, backups: [{ id: backupId }], owners: [SHOP] },
   ]);
   expect((await ofPage()).deleted).toEqual(deleted[0]);
   const ofOwner = () => call(`/apps?owner=${SHOP}`);

@@ -88,4 +88,8 @@ export interface DeletedAppView extends AppRemains {
   ref: AppRef;
   /** When the backend first found it missing, ISO 8601. */
   deletedAt: string;
+  /** Its last owners, as entity references. A new app needs one of them to restore its copies. Omitted if empty. */
+  owners?: string[];
+  /** The last value of its annotation `stateful-apps.io/backup-schedule`. */
+  schedule?: string;
 }

@@ -29,6 +29,8 @@ it('says that nothing was found only if the retained contents were checked', () 
   const told = (more?: Partial<DeletedAppView>) =>
     deletionNotice([app('db', more)]).description;
   expect(told()).toContain('No remaining');
+  for (const more of [{ snapshots: ['a'] }, { unknown: ['snapshots'] }])
+    expect(told(more as object)).not.toContain('No remaining');
   expect(told({ snapshotContents: ['a'] })).toMatch(
     /last copy.*import.*: a\.$/,
   );

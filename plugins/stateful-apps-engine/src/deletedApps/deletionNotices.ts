@@ -3,6 +3,7 @@ import {
   DeletedAppView,
   describeUnknown,
   formatAppName,
+  hasLeftNoData,
   listFirst,
   nameRestore,
   wholeSeconds,
@@ -72,7 +73,7 @@ export function deletionNotice(
     isOneNamespace ? it.ref.name : formatAppName(it.ref);
   const [since] = apps.map(it => it.deletedAt).sort();
   const unknown = [...new Set(apps.flatMap(it => it.unknown))];
-  const empty = others.filter(it => !it.unknown.includes('claims'));
+  const empty = others.filter(hasLeftNoData);
   const place = isOneNamespace ? ` in ${ref.namespace} on ${ref.cluster}` : '';
   return {
     first: ref,
@@ -90,9 +91,6 @@ export function deletionNotice(
             `What remains of ${nameOf(it)} may be the last copy of its data. ${copiesOf(it).join(' ')}`,
         ),
       empty.length > 0 &&
-        !unknown.includes('backups') &&
-        !unknown.includes('snapshotContents') &&
-        !unknown.includes('remoteSnapshots') &&
         `No remaining PVC or backup of ${listFirst(empty.map(nameOf))} was found.`,
       describeUnknown(unknown),
     ]

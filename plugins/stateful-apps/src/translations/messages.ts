@@ -135,6 +135,19 @@ export const messages = {
     claims_other: '{{count}} PVCs remain.',
     volumes_one: '{{count}} retained PersistentVolume remains.',
     volumes_other: '{{count}} retained PersistentVolumes remain.',
+    snapshots_one: '{{count}} VolumeSnapshot remains.',
+    snapshots_other: '{{count}} VolumeSnapshots remain.',
+    back: {
+      title: 'Restore the app',
+      create: 'Create {{name}} in namespace {{namespace}} again.',
+      createFor:
+        'Create {{name}} in namespace {{namespace}} again, owned by {{owners}}.',
+      claims: 'The new app mounts the remaining PVCs.',
+      snapshots:
+        'To restore a snapshot, start with 0 replicas, restore it on the Volumes sub-tab, and scale up.',
+      backups: 'To restore a backup, open the Backups sub-tab.',
+      schedule: 'Set its earlier schedule again:',
+    },
     contents_one: '{{count}} retained VolumeSnapshotContent remains.',
     contents_other: '{{count}} retained VolumeSnapshotContents remain.',
     remote_one: '{{count}} remote snapshot may remain in the storage.',

@@ -8,6 +8,7 @@ import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { AppBoard } from '../app/AppBoard';
 import { EntityStateful } from '../entity/EntityStateful';
 import { StatefulCard } from '../entity/StatefulCard';
+import { DeletedApp } from './DeletedApp';
 
 const deleted: DeletedAppView = {
   ref: { cluster: 'east', namespace: 'course', name: 'consul' },
@@ -66,6 +67,24 @@ describe('a deleted app', () => {
     expect(screen.getByRole('link', { name: /what remains/ })).toHaveAttribute(
       'href',
       expect.stringContaining('east/course/consul'),
+    );
+  });
+
+  it('leads with its snapshots, its owner and its schedule', async () => {
+    const app = {
+      ...deleted,
+      ...{ claims: [], volumes: [], backups: [], unknown: [] },
+      snapshots: ['a', 'b'],
+      owners: ['group:default/shop'],
+      schedule: '0 3 * * *',
+    };
+    show(<DeletedApp app={app} />);
+    await screen.findByText(/first found missing/);
+    const alert = screen.getByRole('alert');
+    expect(alert).toHaveTextContent('2 VolumeSnapshots remain.');
+    expect(alert).not.toHaveTextContent('No remaining');
+    expect(screen.getAllByRole('list')[0]).toHaveTextContent(
+      /owned by group:default\/shop.*restore a snapshot.*schedule: "0 3 \* \* \*"/,
     );
   });
 

@@ -5,6 +5,7 @@ import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import {
+  ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
   DeletedAppView,
   LostAppView,
@@ -13,6 +14,7 @@ import {
   appPagePath,
   describeUnknown,
   formatAppName,
+  hasLeftNoData,
   listRemains,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { lazy, Suspense, useReducer } from 'react';
@@ -64,10 +66,7 @@ export function DeletedAppAlert(props: {
   const { snapshotContents: contents = [], restores = [] } = props.app;
   const saved = backups.length + restores.length;
   const remote = props.app.remoteSnapshots?.length ?? 0;
-  const hasRemains = claims.length + contents.length + remote + saved > 0;
-  const isSure = !unknown.some(it =>
-    ['claims', 'snapshotContents', 'remoteSnapshots', 'backups'].includes(it),
-  );
+  const snapshots = props.app.snapshots.length;
   return (
     <Alert severity="warning">
       <AlertTitle>
@@ -78,12 +77,13 @@ export function DeletedAppAlert(props: {
         claims.length > 0 && t('deletedApp.claims', { count: claims.length }),
         volumes.length > 0 &&
           t('deletedApp.volumes', { count: volumes.length }),
+        snapshots > 0 && t('deletedApp.snapshots', { count: snapshots }),
         contents.length > 0 &&
           t('deletedApp.contents', { count: contents.length }),
         remote > 0 && t('deletedApp.remote', { count: remote }),
         pods.length > 0 && t('deletedApp.pods', { count: pods.length }),
         saved > 0 && t('deletedApp.backups', { count: saved }),
-        !hasRemains && isSure && t('deletedApp.nothing'),
+        hasLeftNoData(props.app) && t('deletedApp.nothing'),
         describeUnknown(unknown),
       ]
         .filter(Boolean)
@@ -97,6 +97,46 @@ export function DeletedAppAlert(props: {
   );
 }
 
+/** The steps that bring a deleted app back with its data. */
+function WayBack({ app }: { app: DeletedAppView }) {
+  const t = useText();
+  const { ref, owners = [], schedule, claims, snapshots, backups } = app;
+  const sets = [snapshots, app.snapshotContents, app.remoteSnapshots];
+  const restores = [
+    claims.length > 0 && t('deletedApp.back.claims'),
+    sets.some(it => it?.length) && t('deletedApp.back.snapshots'),
+    backups.length > 0 && t('deletedApp.back.backups'),
+  ].filter(Boolean);
+  if (restores.length === 0) return null;
+  const place = { name: ref.name, namespace: ref.namespace };
+  const title = t('deletedApp.back.title');
+  return (
+    <Section heading="h2" title={title}>
+      <Typography component="ol" variant="body2" aria-label={title}>
+        <li>
+          {visibleText(
+            owners.length > 0
+              ? t('deletedApp.back.createFor', {
+                  ...place,
+                  owners: owners.join(', '),
+                })
+              : t('deletedApp.back.create', place),
+          )}
+        </li>
+        <li>{restores.join(' ')}</li>
+        {schedule && (
+          <li>
+            {t('deletedApp.back.schedule')}{' '}
+            <code>
+              {ANNOTATION_BACKUP_SCHEDULE}: "{visibleText(schedule)}"
+            </code>
+          </li>
+        )}
+      </Typography>
+    </Section>
+  );
+}
+
 /** A deleted app, with everything that remains of it. */
 export function DeletedApp({ app }: { app: DeletedAppView }) {
   const t = useText();
@@ -104,6 +144,7 @@ export function DeletedApp({ app }: { app: DeletedAppView }) {
   return (
     <Box mb={2}>
       <DeletedAppAlert app={app} />
+      <WayBack app={app} />
       {remains.length > 0 && (
         <Section heading="h2" title={t('deletedApp.remains')}>
           <Typography
