@@ -37,6 +37,36 @@ describe('createStatefulAppsPolicy', () => {
   });
   const reading = { permission: statefulAppsAppReadPermission };
 
+  it('lets only its creator and administrators cancel a task', async () => {
+    const resourceType = 'scaffolder-task';
+    const permission = createPermission({
+      name: 'scaffolder.task.cancel',
+      attributes: {},
+      resourceType,
+    });
+    const decide = (own: object, ...groups: string[]) =>
+      createStatefulAppsPolicy({
+        adminGroups: ['platform'],
+        fallback: { handle: async () => own as never },
+      }).handle({ permission }, userOf('user:default/ada', ...groups));
+    const params = { createdBy: ['user:default/ada'] };
+    const isOwn = { rule: 'IS_TASK_OWNER', resourceType, params };
+    const limited = {
+      result: 'CONDITIONAL',
+      pluginId: 'scaffolder',
+      resourceType,
+    };
+    const [allow, deny] = [{ result: 'ALLOW' }, { result: 'DENY' }];
+    const conditions = { rule: 'OTHER', resourceType };
+    expect(await decide(allow)).toEqual({ ...limited, conditions: isOwn });
+    expect(await decide(allow, 'group:default/platform')).toEqual(allow);
+    expect(await decide(deny)).toEqual(deny);
+    expect(await decide({ ...limited, conditions })).toEqual({
+      ...limited,
+      conditions: { allOf: [conditions, isOwn] },
+    });
+  });
+
   it.each(statefulAppsPermissions)(
     'grants administrators $name for every app',
     async permission => {

@@ -61,6 +61,29 @@ const KUBERNETES_PERMISSIONS = [
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };
 const DENY: PolicyDecision = { result: AuthorizeResult.DENY };
 
+/** A cancelled task cancels its operation, which needs no permission of this plugin. */
+const CANCEL_TASK = 'scaffolder.task.cancel';
+
+/** Narrows a decision to the tasks that a user has created. */
+function onlyOwnTasks(decision: PolicyDecision, user: string): PolicyDecision {
+  if (decision.result === AuthorizeResult.DENY) return decision;
+  const resourceType = 'scaffolder-task';
+  const isOwn = {
+    rule: 'IS_TASK_OWNER',
+    resourceType,
+    params: { createdBy: [user] },
+  };
+  return {
+    result: AuthorizeResult.CONDITIONAL,
+    pluginId: 'scaffolder',
+    resourceType,
+    conditions:
+      decision.result === AuthorizeResult.CONDITIONAL
+        ? { allOf: [decision.conditions, isOwn] }
+        : isOwn,
+  };
+}
+
 const ENTITY_REF = /^(?:(group|user):)?(?:([\w.-]+)\/)?([\w.@+-]+)$/;
 
 function toGroupRef(text: string): string {
@@ -80,6 +103,7 @@ function toGroupRef(text: string): string {
  * - Every user can create apps in `sandboxNamespaces`.
  * - Administrators can do all that for every app, download backups and run the
  *   setup check.
+ * - Only its creator and administrators can cancel a scaffolder task.
  *
  * @public
  */
@@ -104,9 +128,13 @@ export function createStatefulAppsPolicy(
           !allowKubernetesTab &&
           KUBERNETES_PERMISSIONS.includes(permission.name);
         if (isReserved && !isAdmin) return DENY;
-        return fallback === 'allow-all'
-          ? ALLOW
-          : fallback.handle(request, user);
+        const decision =
+          fallback === 'allow-all'
+            ? ALLOW
+            : await fallback.handle(request, user);
+        return permission.name === CANCEL_TASK && user && !isAdmin
+          ? onlyOwnTasks(decision, user.info.userEntityRef)
+          : decision;
       }
       if (!user) return DENY;
       if (isAdmin) {

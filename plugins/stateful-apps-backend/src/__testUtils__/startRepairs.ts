@@ -68,10 +68,14 @@ export async function startRepairs(options: {
     auth: mockServices.auth(),
     clock,
   });
+  const audited: unknown[] = [];
   const routes = new RouteTable({
     httpAuth: mockServices.httpAuth(),
     auditor: {
-      createEvent: async () => ({ async success() {}, async fail() {} }),
+      createEvent: async ({ meta }) => {
+        audited.push(meta);
+        return { async success() {}, async fail() {} };
+      },
     },
   });
   addRepairRoutes(routes, repairer);
@@ -83,6 +87,7 @@ export async function startRepairs(options: {
   const { cluster, namespace, name } = app.inputs.ref;
   return {
     see,
+    audited,
     forbidden: repairGateway.forbidden,
     clock,
     journal,

@@ -13,7 +13,7 @@ import { auditCall, AuditEvent, Outcome, Severity } from './audit';
 
 /** What happens in a call, in this order, whether it comes by HTTP or from another part of the plugin. */
 export interface Guard<Input, Grant, Result> {
-  audit: ((input: Input) => AuditEvent) | 'none';
+  audit: ((input: Input, call: CallOptions) => AuditEvent) | 'none';
   /**
    * Checks the caller's permissions, and throws a refusal. `'in-serve'` leaves
    * that to `serve`, for permissions that depend on what it reads.
@@ -121,7 +121,7 @@ export class RouteTable {
       return serve(input, call, grant as Grant);
     };
     if (audit === 'none') return run();
-    const event = audit(input);
+    const event = audit(input, call);
     const started = severityOf && run();
     const severityLevel = await started?.then(
       result => severityOf?.(result, input, call),

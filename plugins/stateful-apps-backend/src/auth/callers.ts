@@ -28,6 +28,15 @@ export function isUserInPerson(credentials: BackstageCredentials): boolean {
   return principal.type === 'user' && !principal.actor;
 }
 
+/** Whether a scaffolder task sent the request, with the credentials of the user who started that task. */
+export function isSentByTask(credentials: BackstageCredentials): boolean {
+  const principal = credentials.principal as Principal;
+  return (
+    principal.type === 'user' &&
+    principal.actor?.subject === 'plugin:scaffolder'
+  );
+}
+
 /** Policies are never asked about services, so a service needs a token that names the permission. */
 export function whyNotGranted(
   permission: string,

@@ -37,7 +37,7 @@ import {
 } from '@stateful-apps/engine/operations';
 import { assessWithClock } from '@stateful-apps/engine/status';
 import { randomUUID } from 'node:crypto';
-import { callerOf } from '../auth/callers';
+import { callerOf, isSentByTask } from '../auth/callers';
 import { BackupToRestore, RestoreSource } from '../consulBackups/types';
 import { TimelineRecorder } from '../history/timeline/TimelineRecorder';
 import { Clock, isoTime } from '../lib/clock';
@@ -187,9 +187,9 @@ export class DefaultRepairService implements RepairService {
     throw new NotFoundError(`${formatAppName(ref)} has no repair ${id}.`);
   }
 
-  async cancel(ref: AppRef, id: string): Promise<RepairRun> {
+  async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.get(ref, id);
-    await this.options.journal.cancel(id);
+    await this.options.journal.cancel(id, isSentByTask(call.credentials));
     return this.get(ref, id);
   }
 

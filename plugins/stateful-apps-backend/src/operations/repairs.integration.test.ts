@@ -1,3 +1,4 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
 import {
   RepairApproval,
   RepairRun,
@@ -97,6 +98,25 @@ describe('the repair API', () => {
     const { status } = cancelled;
     expectDescribed(`POST ${REPAIRS}/{id}/cancel`, status, cancelled.body);
     expect(cancelled.body).toEqual({ ...body, isCancelled: true });
+  });
+
+  it('blames nobody for the cancellation of a task', async () => {
+    const { body } = await approve();
+    const token = mockCredentials.user.token('user:default/ada', {
+      actor: { subject: 'plugin:scaffolder' },
+    });
+    const cancelled = await request(app.url)
+      .post(`/repairs/${body.id}/cancel`)
+      .auth(token, { type: 'bearer' });
+    expect(cancelled.body).toMatchObject({
+      isCancelled: true,
+      isTaskCancelled: true,
+    });
+    expect(app.audited.at(-1)).toEqual({
+      actionType: 'task-cancelled',
+      app: body.ref,
+      repair: body.id,
+    });
   });
 
   it('starts one repair for a repeated approval', async () => {

@@ -1,3 +1,4 @@
+import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   RepairApproval,
@@ -10,6 +11,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { AuditEvent, auditEvent, readEvent } from '../auth/audit';
+import { isSentByTask } from '../auth/callers';
 import { Guard, RouteTable } from '../auth/RouteTable';
 import { RolloutRepairs } from '../create/write/rollout';
 import { appOf, appWith, queryWithKeys, readQuery } from '../lib/http';
@@ -45,6 +47,20 @@ type Start = { ref: AppRef; approval: RepairApproval };
 
 const repairOf = (request: Request) =>
   appWith(request, 'params', repairIdSchema);
+
+/** A task acts as its creator, whoever has cancelled it, so its event names no initiator. */
+function cancelEvent(
+  ref: AppRef,
+  repair: string,
+  credentials: BackstageCredentials,
+): AuditEvent {
+  const isByTask = isSentByTask(credentials);
+  const actionType = isByTask ? 'task-cancelled' : 'cancel';
+  return {
+    ...auditEvent('app-repair', 'medium', ref, { actionType, repair }),
+    ...(isByTask && { omitsInitiator: true }),
+  };
+}
 
 /**
  * The routes that plan and run repairs. `RepairRunner` audits the steps.
@@ -125,11 +141,7 @@ export function addRepairRoutes(
 
   routes.forAllCallers(`POST ${REPAIR}/cancel`, {
     read: repairOf,
-    audit: ({ ref, id }) =>
-      auditEvent('app-repair', 'medium', ref, {
-        actionType: 'cancel',
-        repair: id,
-      }),
+    audit: ({ ref, id }, { credentials }) => cancelEvent(ref, id, credentials),
     authorize: 'in-serve',
     serve: ({ ref, id }, call) => repairer.cancel(ref, id, call),
     status: 202,

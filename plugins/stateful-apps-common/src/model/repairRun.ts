@@ -133,6 +133,8 @@ export interface RepairRun {
    * Whether cancellation was requested. It takes effect before the next step.
    */
   isCancelled: boolean;
+  /** Set if its scaffolder task was cancelled. The scaffolder does not report by whom. */
+  isTaskCancelled?: true;
   /** ID of the backup that a restore took first. To undo the restore, repeat its request with this backup. */
   safetyBackup?: string;
   /** Set if a restore stopped because its safety backup failed. */

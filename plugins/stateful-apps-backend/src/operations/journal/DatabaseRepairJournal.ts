@@ -96,10 +96,10 @@ export class DatabaseRepairJournal implements RepairJournal {
     return runs.map(({ ref, plan }) => ({ ref, nodeIds: plan.leftOut ?? [] }));
   }
 
-  async cancel(id: string): Promise<void> {
+  async cancel(id: string, isByTask = false): Promise<void> {
     await this.#knex<RepairRow>(REPAIRS)
-      .where({ id, state: 'running' })
-      .update({ is_cancelled: true });
+      .where({ id, state: 'running', is_cancelled: false })
+      .update({ is_cancelled: true, is_task_cancelled: isByTask });
   }
 
   async open(): Promise<OpenRepair[]> {

@@ -65,7 +65,7 @@ export interface RepairJournal {
   ): Promise<RepairRun[]>;
 
   /** Requests that the repair stop before its next step. */
-  cancel(id: string): Promise<void>;
+  cancel(id: string, isByTask?: boolean): Promise<void>;
 
   /** All running repairs. */
   open(): Promise<OpenRepair[]>;

@@ -30,6 +30,7 @@ export interface RepairRow extends AppRef {
   ended_at: string | null;
   /** SQLite returns a number. */
   is_cancelled: boolean | number;
+  is_task_cancelled: boolean | number | null;
   holder: string | null;
   fence: number;
   beats: number;
@@ -101,6 +102,7 @@ export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
     approvedAt: row.approved_at,
     ...(row.ended_at && { endedAt: row.ended_at }),
     isCancelled: Boolean(row.is_cancelled),
+    ...(row.is_task_cancelled ? { isTaskCancelled: true } : {}),
     ...restoreResults(stepRuns),
   };
 }

@@ -331,7 +331,7 @@ describe('a running maintenance operation', () => {
     expect(move).toEqual({
       move: 'end',
       state: 'stopped',
-      why: 'The repair was cancelled. These steps had started and are not rolled back: Delete pod consul-persistent-2.',
+      why: 'The operation was cancelled. These steps had started and are not rolled back: Delete pod consul-persistent-2.',
     });
     const report = describeRun({ ...story.run, state: 'stopped' });
     expect(report).toContain('**The operation stopped early.**');

@@ -13,6 +13,16 @@ export function isCancelledInTime(run: RepairRun): boolean {
   return run.isCancelled && !isForwardOnly(run);
 }
 
+/** Why a cancelled run stops. */
+export function describeCancellation(
+  { isTaskCancelled }: RepairRun,
+  noun: 'operation' | 'repair' | 'restore' | 'wait' = 'operation',
+): string {
+  return isTaskCancelled
+    ? `The ${noun} stopped because its scaffolder task was cancelled.`
+    : `The ${noun} was cancelled.`;
+}
+
 /** Why a step has failed, if it has. */
 export function failureOf({
   outcome,

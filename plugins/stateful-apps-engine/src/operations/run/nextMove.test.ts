@@ -170,6 +170,13 @@ describe('nextMove', () => {
     });
   });
 
+  it('says that its task was cancelled', () => {
+    const run = { ...runOf(lost), isCancelled: true, isTaskCancelled: true };
+    expect(nextMove(run, lost).why).toBe(
+      'The repair stopped because its scaffolder task was cancelled.',
+    );
+  });
+
   it('rolls back its changes before it stops', () => {
     const run = runOf(lost);
     const deleting = stepOf(run, 'delete-pods');

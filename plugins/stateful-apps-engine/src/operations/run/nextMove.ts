@@ -13,6 +13,7 @@ import { isStrategyBorrowed } from '../planners/shared/storageSteps';
 import { hasTimedOut, isRecovery, unfinishedWork } from '../steps/progress';
 import { describeResult } from './describeResult';
 import { requireOperator } from './instructions';
+import { describeCancellation } from './interruptions';
 import { findLostSurvivor } from './lostSurvivor';
 import { nextRestoreMove } from './nextRestoreMove';
 import { findRemedy } from './obstacles';
@@ -70,7 +71,7 @@ export function nextMove(
     ? requireOperator(
         run,
         move.step,
-        `The wait was cancelled. ${move.why}`,
+        `${describeCancellation(run, 'wait')} ${move.why}`,
         inputs,
       )
     : move;

@@ -12,7 +12,12 @@ import { planRestore } from '../planners/restore/planRestore';
 import { hasTimedOut, timeTried } from '../steps/progress';
 import { awaitNext } from './awaitNext';
 import { describeOomKills, describeResult } from './describeRestore';
-import { awaitApp, failureOf, isCancelledInTime } from './interruptions';
+import {
+  awaitApp,
+  describeCancellation,
+  failureOf,
+  isCancelledInTime,
+} from './interruptions';
 
 /** How long a restore waits for an unknown precheck. */
 const WAIT_MS = 10 * 60_000;
@@ -56,7 +61,7 @@ export function nextRestoreMove(
 
   const failure = failureOf(run.steps[step]);
   if (failure) return fail(failure);
-  if (isCancelledInTime(run)) return fail('The restore was cancelled.');
+  if (isCancelledInTime(run)) return fail(describeCancellation(run, 'restore'));
   if (!inputs) return awaitApp(step, workedMs, fail);
   if (appUidOf(inputs.statefulSet) !== run.setUid) {
     return fail('The StatefulSet was deleted and recreated.');

@@ -18,7 +18,11 @@ import { describeAbandonedRestore } from './abandonedRestore';
 import { abortHalfway, isAborting } from './abort';
 import { awaitNext } from './awaitNext';
 import { requireOperator } from './instructions';
-import { failureOf, isCancelledInTime } from './interruptions';
+import {
+  describeCancellation,
+  failureOf,
+  isCancelledInTime,
+} from './interruptions';
 import { timeNotCopied } from './waits';
 
 /** The limit of a step, unless a driver is copying its data. */
@@ -166,7 +170,7 @@ export function snapshotMove(
   }
   const why =
     (isAborting(run, step) && (run.why ?? 'The restore was stopped.')) ||
-    (isCancelledInTime(run) && 'The operation was cancelled.') ||
+    (isCancelledInTime(run) && describeCancellation(run)) ||
     failure;
   if (why) return stop(run, why, inputs, workedMs);
   const obstacle =

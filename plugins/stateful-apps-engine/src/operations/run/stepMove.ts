@@ -24,7 +24,12 @@ import { checkPlanDrift } from './checkBasis';
 import { isReverted } from './effects';
 import { pendingSuccessor } from './failover';
 import { requireOperator } from './instructions';
-import { awaitApp, failureOf, isCancelledInTime } from './interruptions';
+import {
+  awaitApp,
+  describeCancellation,
+  failureOf,
+  isCancelledInTime,
+} from './interruptions';
 import { isBeforeRecreation } from './recreationMove';
 import { isRestartOvertaken, minReadyMs, pendingTurn } from './restartInTurn';
 import { timeSinceWait } from './waits';
@@ -211,7 +216,10 @@ export function stepMove(
   if (isAborting(run, step))
     return abortEarly(run, run.why ?? 'The repair was stopped.');
   if (isCancelledInTime(run)) {
-    const why = 'The repair was cancelled.';
+    const why = describeCancellation(
+      run,
+      isMaintenance(run) ? 'operation' : 'repair',
+    );
     return isHalfDone(run) ? abortHalfway(run, why) : abortEarly(run, why);
   }
   return inputs
