@@ -191,6 +191,12 @@ export function requireOperator(
   const { plan, steps } = run;
   const pause = describePause(run);
   if (pause) return { move: 'end', state: 'needs-person', why: why + pause };
+  // Nothing follows the wait of an expansion, and `why` says what helps instead.
+  if (
+    run.request.repair === 'expand-volumes' &&
+    plan.steps[step].action?.type === 'await'
+  )
+    return { move: 'end', state: 'needs-person', why };
   const isRecovery = plan.steps[step].action?.type === 'recover-peers';
   const next = isRecovery ? step + 1 : step;
   const began = steps[next].startedAt !== undefined;

@@ -154,7 +154,7 @@ describe('expand-volumes', () => {
     expect(moveAfter(run, inputs, 10).move).toBe('wait');
     expect(moveAfter(run, inputs, 90)).toMatchObject({
       state: 'needs-person',
-      why: expect.stringMatching(/at most 20Gi/),
+      why: expect.stringMatching(/at most 20Gi.*with a smaller size\.$/),
     });
     for (const claim of inputs.claims) claim.actualBytes = 2 * GI;
     expect(moveAfter(run, inputs, 90).move).toBe('pass');
