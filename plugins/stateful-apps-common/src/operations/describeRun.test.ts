@@ -83,7 +83,7 @@ describe('describeRun', () => {
       '- consul-0 had all Raft entries up to index 40 of term 2.\n- The highest observed index was 43 of term 2, on consul-1',
     );
     expect(report).toContain(
-      '## Steps\n\nThe data is on volumes that survive a container restart',
+      '## Steps\n\nThe approved plan said: The data is on volumes that survive a container restart',
     );
     expect(report).toMatch(
       /\n1\. .+ _started at 2026-11-22 14:38:00, done after 1 s_\n {3}- 2026-11-22 14:38:00 a \\\| b\n2\. /,

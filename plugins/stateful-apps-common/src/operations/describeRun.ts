@@ -106,7 +106,7 @@ export function describeRun(run: RepairRun): string {
     ]),
     ...changesOf(run),
     '## Steps',
-    ...(plan.why ? [literal(plan.why)] : []),
+    ...(plan.why ? [`The approved plan said: ${literal(plan.why)}`] : []),
     plan.steps.map((_step, index) => stepOf(run, index)).join('\n'),
     '## After',
     literal(lastSeen(run)),

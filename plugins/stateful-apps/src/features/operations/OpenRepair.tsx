@@ -14,7 +14,7 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { PlanDialog, RunPanel, usePreloadedPanels } from './lazyPanels';
-import { repairName } from './model/repairName';
+import { runName } from './model/repairName';
 import { useOpenRepair } from './useOpenRepair';
 import { runningRepair } from './useRepairs';
 
@@ -49,7 +49,7 @@ function RunningRepair({ run }: { run: RepairRun }) {
         <UserLink
           user={run.approvedBy}
           within={t('repair.run.running', {
-            what: repairName(run.request, run.ref, t),
+            what: runName(run, t),
             time: formatTime(run.approvedAt),
             user: visibleText(run.approvedBy),
           })}

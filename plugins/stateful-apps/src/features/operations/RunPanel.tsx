@@ -15,7 +15,7 @@ import { Button } from '../../components/Button';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { repairName } from './model/repairName';
+import { runName } from './model/repairName';
 import { RunProgress } from './RunProgress';
 import { useRepairRun } from './useRepairRun';
 
@@ -116,7 +116,7 @@ export function RunPanel(props: {
     <section className={classes.root} aria-label={t('repair.run.title')}>
       <div className={classes.head}>
         <h3 ref={title} tabIndex={-1} className={classes.title}>
-          {run ? repairName(run.request, run.ref, t) : t('repair.run.title')}
+          {run ? runName(run, t) : t('repair.run.title')}
         </h3>
         {run?.state === 'running' && <CancelButton run={run} />}
         <Button

@@ -1,6 +1,7 @@
 import {
   AppRef,
   RepairRequest,
+  RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -51,4 +52,17 @@ export function repairName(
   return takes(request, 'ordinal') && /^replaced-v\w+$/.test(values.snapshot)
     ? t('repair.name.undoVolumes', values)
     : t(`repair.name.${request.repair}`, values);
+}
+
+/** The name of a run. Unlike a button's label, it tells runs of one operation apart. */
+export function runName(
+  { request, ref, plan }: RepairRun,
+  t: Translate,
+): string {
+  if (request.repair === 'scale')
+    return t('repair.name.scaleTo', { count: request.replicas });
+  const what = repairName(request, ref, t);
+  return plan.backup?.trigger === 'safety'
+    ? t('repair.name.undoRestore', { what })
+    : what;
 }

@@ -4,7 +4,7 @@ import { Tone } from '../../../model/appearance';
 import { formatTime } from '../../../model/format';
 import { visibleSentence, visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
-import { repairName } from './repairName';
+import { runName } from './repairName';
 
 export const RUN_TONES: Record<RepairState, Tone> = {
   running: 'busy',
@@ -50,7 +50,7 @@ export interface RunModel {
 
 /** How far a repair is, and how each of its steps went. */
 export function runModel(run: RepairRun, t: Translate): RunModel {
-  const { state, why, plan, request, ref } = run;
+  const { state, why, plan } = run;
   const isOver = state !== 'running';
   const steps = plan.steps.map(({ sentence, action }, index): StepRunModel => {
     const {
@@ -95,7 +95,7 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
     steps.find(it => isAdvancing && it.tone === STEPS.waiting);
   const isUnfinished = run.steps.some(it => it.outcome === 'unfinished');
   return {
-    name: repairName(request, ref, t),
+    name: runName(run, t),
     word: t(`repair.run.state.${state}`),
     tone: state === 'done' && isUnfinished ? 'warn' : RUN_TONES[state],
     ...(why && { why: visibleSentence(why) }),
