@@ -3,6 +3,9 @@ import { Translate } from '../translations/Translate';
 import { formatAge } from './format';
 import { visibleSentence } from './text';
 
+/** The steps of a recovery share about a minute, so one that overruns its own part is not late yet. */
+const PATIENCE_MS = 60_000;
+
 /** The next step. Times are in milliseconds on the backend's clock. */
 export interface StepModel {
   sentence: string;
@@ -37,7 +40,8 @@ export function stepTime(
     return t('diagnosis.left', { age: formatAge(by - now + 999, t) });
   }
   if (since === undefined) return '';
-  return t(by === undefined ? 'diagnosis.lasting' : 'diagnosis.overdue', {
+  const isLate = by !== undefined && now - since >= PATIENCE_MS;
+  return t(isLate ? 'diagnosis.overdue' : 'diagnosis.lasting', {
     age: formatAge(now - since, t),
   });
 }
