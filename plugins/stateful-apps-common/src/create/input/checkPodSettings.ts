@@ -23,11 +23,12 @@ export function checkTopologyKey(key: string): string | undefined {
 /** Common misspellings of a quantity: `10Gb`, `10 GiB`, `10gi`. */
 const LOOKALIKE = /^(\d{1,12})\s*([kmgtpe])(?:i?b|i)?$/i;
 
-function hint(text: string): string {
+function hint(text: string, unit: 'bytes' | 'cores'): string {
+  if (unit === 'cores') return 'Examples are `500m` and `2`.';
   const match = LOOKALIKE.exec(text.trim());
   return match
     ? `Did you mean \`${match[1]}${match[2].toUpperCase()}i\`?`
-    : 'Examples are `1Gi`, `512Mi` and `500m`.';
+    : 'Examples are `512Mi` and `1Gi`.';
 }
 
 /**
@@ -43,7 +44,7 @@ export function checkQuantity(
   const shown = JSON.stringify(text.slice(0, 80));
   const value = parseQuantity(text);
   if (value === undefined) {
-    return `${shown} is not a valid Kubernetes quantity. ${hint(text)}`;
+    return `${shown} is not a valid Kubernetes quantity. ${hint(text, unit)}`;
   }
   if (!(value > 0)) return `${shown} must be greater than zero.`;
   if (unit === 'bytes' && value < 1) {

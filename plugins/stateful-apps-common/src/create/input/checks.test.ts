@@ -112,7 +112,7 @@ describe('checks of inputs', () => {
     ['gigabits', bytes('10Gb'), /Did you mean `10Gi`\?$/],
     ['small letters', bytes('512mb'), /Did you mean `512Mi`\?$/],
     ['GiB', bytes('1 GiB'), /Did you mean `1Gi`\?$/],
-    ['words', bytes('plenty'), /Examples are/],
+    ['words', bytes('plenty'), /Examples are `512Mi` and `1Gi`\.$/],
     ['nothing', bytes('0'), /greater than zero/],
     ['less than nothing', bytes('-1Gi'), /greater than zero/],
     ['thousandths of a byte', bytes('100m'), /Did you mean `100Mi`\?$/],

@@ -36,6 +36,7 @@ import { ImageForm, SettingsForm, SnapshotForm } from './ChangeForms';
 import { Consent, PlanActions } from './Consent';
 import { HostsForm } from './HostsForm';
 import { repairName } from './model/repairName';
+import { withFieldLabels } from './model/settings';
 import { PlanDetails } from './PlanDetails';
 import { RestorePreview } from './restore/RestorePreview';
 import { SizeForm } from './SizeForm';
@@ -300,7 +301,7 @@ export function PlanDialog(props: {
               <Alert severity="info">{t('repair.settings.prompt')}</Alert>
             ) : (
               <PlanDetails
-                plan={shown}
+                plan={current ? withFieldLabels(shown, t) : shown}
                 off={off}
                 isHarmless={approval.asks === 'none'}
                 isOutage={'replicas' in request && request.replicas === 0}

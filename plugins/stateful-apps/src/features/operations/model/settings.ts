@@ -1,4 +1,8 @@
-import { AppOptions } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppOptions,
+  RepairPlanView,
+} from '@stateful-apps/backstage-plugin-common';
+import { Translate } from '../../../translations/Translate';
 import { readPath } from '../../scaffolder/readPath';
 
 /** Where each field of the form is in the create action's input. */
@@ -125,4 +129,24 @@ export function changedSettings(
       );
   }
   return settings;
+}
+
+/** The backend names a mistake by its path in the API. The form has labels instead. */
+export function withFieldLabels(
+  plan: RepairPlanView,
+  t: Translate,
+): RepairPlanView {
+  const labelOf = (path: string) => {
+    const [, ordinal] = /^html\.pages\.(\d+)$/.exec(path) ?? [];
+    if (ordinal) return t('create.pages.page', { ordinal });
+    const field = (Object.keys(PATHS) as Field[]).find(
+      it => PATHS[it] === path.replace(/\.\d+$/, ''),
+    );
+    return field ? t(`repair.settings.${field}`) : path;
+  };
+  const guards = plan.guards.map(guard => ({
+    ...guard,
+    sentence: guard.sentence.replace(/^[\w.]+(?=: )/gm, labelOf),
+  }));
+  return { ...plan, guards };
 }
