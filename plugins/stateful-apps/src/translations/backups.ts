@@ -158,6 +158,8 @@ export const backupsMessages = {
     incomplete:
       'Too many keys differ to list the changes of the selected keys. The plan names the keys that it restores.',
     prefix: 'Key prefix',
+    rootPrefix:
+      'Name a prefix, such as config/. To restore everything, clear this field.',
     prefixHelp: 'For example config/. Prefixes are case-sensitive.',
     values: 'Show values',
     key: 'Key',

@@ -263,7 +263,9 @@ describe('BackupsPanel', () => {
     expect(dialog).toHaveTextContent('shop on node-1');
     await user.click(screen.getByLabelText('Select other'));
     await user.click(screen.getByLabelText('Key prefix'));
-    await user.paste(' /app/ ');
+    await user.paste(' /');
+    expect(dialog).toHaveTextContent('Name a prefix');
+    await user.paste('app/ ');
     await screen.findByText(/1 added, 1 changed, 0 removed/);
     expect(await button('Restore the keys under app/…')).toBeEnabled();
     expect(backups.requests.join()).not.toContain('values');

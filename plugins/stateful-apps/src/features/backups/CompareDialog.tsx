@@ -14,7 +14,10 @@ import {
   BackupView,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
-import { cleanPrefix } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  cleanPrefix,
+  isRootPrefix,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
 import { AsyncContent } from '../../components/AsyncContent';
@@ -81,6 +84,7 @@ export function CompareDialog(props: {
   };
   const canRestore = denied.restore === undefined;
   const fits = fitsOneRestore(request);
+  const isRoot = isRootPrefix(typed);
   return (
     <Dialog
       open
@@ -106,7 +110,10 @@ export function CompareDialog(props: {
             variant="outlined"
             autoComplete="off"
             label={t('backups.diff.prefix')}
-            helperText={t('backups.diff.prefixHelp')}
+            error={isRoot}
+            helperText={t(
+              isRoot ? 'backups.diff.rootPrefix' : 'backups.diff.prefixHelp',
+            )}
             value={typed}
             onChange={event => setTyped(event.target.value)}
           />
@@ -146,7 +153,7 @@ export function CompareDialog(props: {
             variant="contained"
             color="primary"
             className={shared.button}
-            disabled={!fits}
+            disabled={!fits || isRoot}
             onClick={() => props.onRestore(request)}
           >
             {t('repair.opens', { what: repairName(request, view.ref, t) })}

@@ -66,6 +66,7 @@ describe('a restore', () => {
       await user.click(offer);
       await expectPlan('?repair=restore&backup=old');
       await screen.findByText(/1 added, 1 changed, 1 removed/);
+      expect(screen.getByRole('dialog')).toHaveTextContent(/other.*app\/a,b/);
       await screen.findByText('I accept this data loss');
       await expectNoViolations(screen.getByRole('dialog'));
     },

@@ -3,6 +3,7 @@ import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppView,
+  KeyChange,
   RepairPlan,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
@@ -20,6 +21,13 @@ import { KeyChanges } from './KeyChanges';
 
 /** Few enough to leave the plan in view. */
 const FIRST_ROWS = 3;
+
+/** The few rows must show what a restore destroys. */
+function worstFirst(items: KeyChange[]): KeyChange[] {
+  return ['removed', 'changed', 'added'].flatMap(change =>
+    items.filter(it => it.change === change),
+  );
+}
 
 const useStyles = makeStyles(
   theme => ({
@@ -83,7 +91,7 @@ export function RestorePreview(props: {
             const diff = keys && !hasNoKeys(all) ? narrowDiff(all, keys) : all;
             return diff ? (
               <KeyChanges
-                diff={diff}
+                diff={{ ...diff, items: worstFirst(diff.items) }}
                 firstRows={FIRST_ROWS}
                 onRefresh={answer.retry}
               />
