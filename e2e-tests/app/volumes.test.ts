@@ -25,7 +25,7 @@ test('a full volume is found on the fleet page, and expanded under its running p
     await expect(page.getByRole('row').filter({ hasText: '100%' })).toBeVisible(
       SAMPLED,
     );
-    await page.getByRole('button', { name: 'Fullest PVC' }).click();
+    await page.getByRole('button', { name: 'Fullest disk' }).click();
     await expect(page).toHaveURL(/sort=usage/);
     const first = page.getByRole('row').nth(1);
     await expect(first).toContainText('PVC www-web-1 is full');

@@ -35,7 +35,7 @@ export async function* streamApp(options: {
   const key = stringifyAppRef(ref);
   const wakeup = new Wakeup(clock, signal);
   let sent = options.after;
-  let goneReason = 'The StatefulSet no longer exists.';
+  let goneReason = 'No StatefulSet of this name was found.';
   const unsubscribe = store.subscribe(change => {
     if (stringifyAppRef(change.ref) !== key) return;
     if (change.type === 'removed') goneReason = change.reason;

@@ -44,7 +44,7 @@ export const fleetMessages = {
     storage: 'Storage',
     entity: 'Entity',
     owner: 'Owner',
-    usage: 'Fullest PVC',
+    usage: 'Fullest disk',
     changed: 'Changed',
     protection: 'Protection',
   },
@@ -142,6 +142,8 @@ export const fleetMessages = {
   notChanged: '–',
   noEntity: 'no entity',
   claimLine: 'Copy the annotation that links an entity to {{app}}',
+  showLink: 'Link an entity',
+  hideLink: 'Hide how to link an entity',
   claimHint:
     'No entity is linked to this app. Add this annotation to an entity:',
   ownersHint:

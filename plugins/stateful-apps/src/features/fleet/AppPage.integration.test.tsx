@@ -41,6 +41,10 @@ describe('AppPage', () => {
     expect(
       await screen.findByRole('table', { name: 'Replicas of orphan' }),
     ).toBeInTheDocument();
+    expect(screen.queryByText(/stateful-apps.io\/statefulset/)).toBeNull();
+    await userEvent.click(
+      screen.getByRole('button', { name: 'Link an entity' }),
+    );
     expect(
       screen.getByText('stateful-apps.io/statefulset: east/1/course/orphan'),
     ).toBeInTheDocument();
@@ -83,7 +87,7 @@ describe('AppPage', () => {
       '/catalog/default/component/consul',
     );
     expect(
-      screen.queryByRole('button', { name: /links an entity to/ }),
+      screen.queryByRole('button', { name: 'Link an entity' }),
     ).not.toBeInTheDocument();
   });
 

@@ -9,6 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { useParams } from 'react-router-dom';
 import { StatefulAppsApi } from '../../api/StatefulAppsApi';
+import { Collapsible } from '../../components/Collapsible';
 import { CopyButton } from '../../components/Copy';
 import { toneColor } from '../../components/useToneStyles';
 import { useAppQuery } from '../../hooks/useAppQuery';
@@ -50,18 +51,22 @@ function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
   const claimLine = `${ANNOTATION_STATEFULSET}: ${stringifyAppRef(app)}`;
   return (
     <div className={classes.root}>
-      {t('fleet.claimHint')}{' '}
-      <code className={classes.line}>{visibleText(claimLine)}</code>
-      <CopyButton
-        text={claimLine}
-        label={t('fleet.claimLine', { app: visibleText(app.name) })}
-      />
-      <div>
-        {t('fleet.ownersHint')}{' '}
-        <code className={classes.line}>
-          {LABEL_ENTITY}: component.{'<namespace>.<name>'}
-        </code>
-      </div>
+      <Collapsible show={t('fleet.showLink')} hide={t('fleet.hideLink')}>
+        <div>
+          {t('fleet.claimHint')}{' '}
+          <code className={classes.line}>{visibleText(claimLine)}</code>
+          <CopyButton
+            text={claimLine}
+            label={t('fleet.claimLine', { app: visibleText(app.name) })}
+          />
+        </div>
+        <div>
+          {t('fleet.ownersHint')}{' '}
+          <code className={classes.line}>
+            {LABEL_ENTITY}: component.{'<namespace>.<name>'}
+          </code>
+        </div>
+      </Collapsible>
     </div>
   );
 }
