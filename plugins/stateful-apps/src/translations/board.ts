@@ -128,7 +128,8 @@ export const boardMessages = {
     resizing: 'requests {{requested}}, has {{actual}}',
     pinned: 'pinned to {{places}}',
     used: '{{used}} of {{capacity}} used',
-    usedOfDisk: '{{used}} used, on a shared disk of {{capacity}}',
+    usedOfDisk:
+      '{{used}} used, on a shared disk of {{capacity}} that is {{percent}}% full',
     full: 'full',
     fullIn: 'full in {{time}}',
     fullSoon: 'full within an hour',

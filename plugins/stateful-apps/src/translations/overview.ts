@@ -4,7 +4,7 @@ export const overviewMessages = {
   volume: '{{path}}: {{survival}}',
   kept: 'Kept PVCs',
   usage: '{{percent}}% used',
-  usageOfDisk: 'disk {{percent}}% used',
+  usageOfDisk: 'shared disk {{percent}}% used',
   outlivesPod: 'outlives the pod',
   data: {
     present: 'Has data',

@@ -232,9 +232,10 @@ describe('boardModel', () => {
     const view = appView(1);
     view.identities[0].volumes[0].capacityBytes = 40 * 1024 ** 3;
     view.identities[0].volumes[0].sharedDisk = true;
+    view.identities[0].volumes[0].usedPercent = 80;
     const { cells } = boardModel(view, t).identities[0];
     expect(cells.volumes!.find(({ gauge }) => gauge)?.text).toBe(
-      '310 MiB used, on a shared disk of 40 GiB',
+      '310 MiB used, on a shared disk of 40 GiB that is 80% full',
     );
   });
 

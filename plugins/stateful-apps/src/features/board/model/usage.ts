@@ -70,6 +70,7 @@ export function usageFacts(
           {
             used: formatBytes(usedBytes),
             capacity: formatBytes(capacityBytes),
+            percent: String(percent),
           },
         ),
         { object, field: `kubelet stats, volume ${name}` },
