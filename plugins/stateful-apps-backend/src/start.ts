@@ -3,6 +3,7 @@ import { Handler } from 'express';
 import { registerActions } from './actions/registerActions';
 import { ActivityService } from './activity/ActivityService';
 import { addActivityRoute } from './activity/routes';
+import { AnnotatedEntities } from './apps/AnnotatedEntities';
 import { createAppsService } from './apps/createAppsService';
 import { addAppRoutes } from './apps/routes';
 import { AppType } from './auth/AppType';
@@ -23,6 +24,7 @@ import { addLeftoversRoute } from './deletedApps/routes';
 import { startDeletedApps } from './deletedApps/startDeletedApps';
 import { addTrendsRoute } from './history/trends/routes';
 import { TrendsService } from './history/trends/TrendsService';
+import { withDeadline } from './lib/async';
 import { explainOutage } from './lib/database/explainOutage';
 import {
   createAlerts,
@@ -40,6 +42,9 @@ import { addSetupRoute } from './setup/routes';
 import { safeConfig } from './setup/safeConfig';
 import { SetupChecker } from './setup/SetupChecker';
 import { startCore } from './startCore';
+
+/** Without the catalog, an alert links to the app's own page. */
+const LISTING_MS = 5_000;
 
 type Options = Startup & {
   appType: AppType;
@@ -70,10 +75,16 @@ export async function start(
 
   // Features that work in the background.
   const activities = new RepairActivity(core.knex);
+  const annotated = new AnnotatedEntities(core);
   const alerts = createAlerts({
     ...core,
     journal: new DatabaseRepairJournal(core.knex),
     reportOf: record => statuses.reportOf(record),
+    listedBy: record =>
+      withDeadline(core.clock, LISTING_MS, annotated.of([record])).then(
+        ([entityRefs]) => entityRefs,
+        () => [],
+      ),
     wasTurnedOff: record => activities.hasTurnedOffSchedule(record),
   });
   const backups = await createBackups({
@@ -129,6 +140,7 @@ export async function start(
     ...core,
     ...settings,
     faults: boundary.faults,
+    delivery: alerts.delivery,
     storage: backups.storage,
     whyNotOwner: backups.whyNotOwner,
     recoveryChecks: repairs.recoveryChecks,
@@ -144,8 +156,8 @@ export async function start(
   addTrendsRoute(routes, authorizer, trends);
   addLeftoversRoute(routes, authorizer, leftovers);
   addActivityRoute(routes, authorizer, activity);
-  addAccessRoute(routes, authorizer);
-  addSetupRoute(routes, core, checker);
+  addAccessRoute(routes, authorizer, alerts.delivery);
+  addSetupRoute(routes, core, checker, alerts.delivery);
   addCreationRoutes(routes, { ...parts, creator });
   addBackupRoutes(routes, backups.permissions);
   const routers = [

@@ -111,6 +111,20 @@ export class OwnerCheck {
     };
   }
 
+  /** The users that each of the lists reaches. None if the catalog does not respond. */
+  async commonUsers(lists: string[][]): Promise<string[]> {
+    const graph = await withDeadline(
+      this.options.clock,
+      CATALOG_MS,
+      this.#expand([...new Set(lists.flat())], targetsOf),
+    ).catch(() => undefined);
+    if (!graph) return [];
+    const [first, ...others] = lists.map(refs => reachedBy(refs, graph));
+    return [...first].filter(
+      ref => isUser(ref) && others.every(it => it.has(ref)),
+    );
+  }
+
   #fallback(): 'administrators' | 'nobody' {
     return this.#reachesUsers(this.#admins) ? 'administrators' : 'nobody';
   }
@@ -125,13 +139,16 @@ export class OwnerCheck {
     const graph = await withDeadline(
       this.options.clock,
       CATALOG_MS,
-      this.#expand(refs),
+      this.#expand(refs, untilUser),
     );
     for (const ref of refs) this.#known.set(ref, reachOf(ref, graph));
   }
 
-  /** Reads what each reference stands for, level by level, until it has a user. */
-  async #expand(refs: string[]): Promise<Map<string, string[]>> {
+  /** Reads what each reference stands for, level by level. */
+  async #expand(
+    refs: string[],
+    follow: (entity: Entity) => string[],
+  ): Promise<Map<string, string[]>> {
     const { auth, catalog } = this.options;
     const credentials = await auth.getOwnServiceCredentials();
     const graph = new Map<string, string[]>();
@@ -145,7 +162,7 @@ export class OwnerCheck {
         );
         for (const [index, ref] of entityRefs.entries()) {
           const entity = items[index];
-          if (entity) graph.set(ref, targetsOf(entity));
+          if (entity) graph.set(ref, follow(entity));
           requested.add(ref);
         }
       }
@@ -164,8 +181,7 @@ function isUser(ref: string): boolean {
 
 /**
  * Follows Backstage's default recipient resolver: a group stands for its
- * members and child groups, and any other entity for its first owner. One
- * member is enough here.
+ * members and child groups, and any other entity for its first owner.
  */
 function targetsOf(entity: Entity): string[] {
   const related = (type: string) =>
@@ -173,16 +189,28 @@ function targetsOf(entity: Entity): string[] {
       .filter(it => it.type === type)
       .map(it => it.targetRef);
   if (!isGroupEntity(entity)) return related(RELATION_OWNED_BY).slice(0, 1);
-  const member = related(RELATION_HAS_MEMBER).find(isUser);
-  return member ? [member] : related(RELATION_PARENT_OF);
+  return [
+    ...related(RELATION_HAS_MEMBER).filter(isUser),
+    ...related(RELATION_PARENT_OF),
+  ];
+}
+
+/** One user is enough to know that an entity reaches somebody. */
+function untilUser(entity: Entity): string[] {
+  const targets = targetsOf(entity);
+  const user = targets.find(isUser);
+  return user ? [user] : targets;
+}
+
+function reachedBy(refs: string[], graph: Map<string, string[]>): Set<string> {
+  // The loop also visits what it adds, and each reference once, so a cycle ends.
+  const reached = new Set(refs);
+  for (const next of reached)
+    for (const target of graph.get(next) ?? []) reached.add(target);
+  return reached;
 }
 
 function reachOf(ref: string, graph: Map<string, string[]>): Reach {
-  // The loop also visits what it adds, and each reference once, so a cycle ends.
-  const reached = new Set([ref]);
-  for (const next of reached) {
-    if (isUser(next)) return 'users';
-    for (const target of graph.get(next) ?? []) reached.add(target);
-  }
+  if ([...reachedBy([ref], graph)].some(isUser)) return 'users';
   return graph.has(ref) ? 'empty' : 'missing';
 }

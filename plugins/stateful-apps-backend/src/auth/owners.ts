@@ -169,7 +169,15 @@ export class AppOwners {
     return this.options.check.recipients(entityRefs, this.of(record));
   }
 
-  /** The same for the last known owners of a deleted app. */
+  /** The users in `among` who own each of these apps. None if the catalog does not respond. */
+  usersOwning(records: OwnedApp[], among: string[]): Promise<string[]> {
+    return this.options.check.commonUsers([
+      among,
+      ...records.map(it => this.of(it)),
+    ]);
+  }
+
+  /** The same as `recipientsOf`, for the last known owners of a deleted app. */
   recipientsFor(owners: string[]): Promise<Recipients> {
     return this.options.check.recipients(owners, owners);
   }

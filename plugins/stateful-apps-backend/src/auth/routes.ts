@@ -16,6 +16,7 @@ const querySchema = z.strictObject({
 export function addAccessRoute(
   routes: RouteTable,
   authorizer: AppAuthorizer,
+  alerts: { problem(): Promise<string | undefined> },
 ): void {
   routes.forAllCallers('GET /access', {
     read: request => {
@@ -24,6 +25,9 @@ export function addAccessRoute(
     },
     audit: 'none',
     authorize: 'in-serve',
-    serve: (ref, { credentials }) => authorizer.accessOf(ref, credentials),
+    serve: async (ref, { credentials }) => ({
+      ...(await authorizer.accessOf(ref, credentials)),
+      alertsProblem: ref ? undefined : await alerts.problem(),
+    }),
   });
 }

@@ -24,6 +24,7 @@ export const DEPENDENCIES = {
   config: coreServices.rootConfig,
   createGateway: createGatewayServiceRef,
   database: coreServices.database,
+  discovery: coreServices.discovery,
   events: eventsServiceRef,
   gateway: gatewayServiceRef,
   httpAuth: coreServices.httpAuth,

@@ -16,17 +16,14 @@ import {
   nextDigestAt,
   returnNotice,
 } from '@stateful-apps/engine/deletedApps';
-import {
-  ADMIN_RULES,
-  endOfDigest,
-  Notice,
-} from '@stateful-apps/engine/notifications';
+import { ADMIN_RULES, Notice } from '@stateful-apps/engine/notifications';
 import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { Alert, AlertSource, Message } from '../notifications/Alert';
 import { AlertKey, AlertRow, AlertTable } from '../notifications/AlertTable';
 import { FLEET_PAGE, idOf } from '../notifications/AppCases';
+import { Incidents, lossOf } from '../notifications/Incidents';
 import { OWNER_RULES } from '../notifications/OwnerAlerts';
 import { AppStore } from '../status/AppStore';
 import { FleetController } from '../status/FleetController';
@@ -67,6 +64,7 @@ export class DeletionAlerts implements AlertSource<DeletionAlert> {
       known: Pick<KnownApps, 'deleted' | 'settle'>;
       deleted: Pick<DeletedApps, 'describe' | 'wasDeletedHere'>;
       table: AlertTable;
+      incidents: Pick<Incidents, 'endOfDigest'>;
       store: Pick<AppStore, 'get'>;
       owners: Pick<AppOwners, 'recipientsFor'>;
       fleet: Pick<FleetWatcher, 'clusters'>;
@@ -173,12 +171,20 @@ export class DeletionAlerts implements AlertSource<DeletionAlert> {
     const { topic = 'verdict' } =
       OWNER_RULES.find(it => it.kind === kind) ?? {};
     return rows[0].is_digest
-      ? { ...messageOf(ref, endOfDigest(false), topic), link: FLEET_PAGE }
-      : messageOf(ref, endedByDeletion(ref), topic);
+      ? {
+          ...messageOf(
+            ref,
+            await this.options.incidents.endOfDigest(rows),
+            topic,
+          ),
+          link: FLEET_PAGE,
+        }
+      : messageOf(ref, endedByDeletion(ref, lossOf(rows[0])), topic);
   }
 
   /** The deletion for each owner, and the end of every alert for which no recovery can come any more. */
   #alertsOf(gone: Gone): DeletionAlert[] {
+    const { table } = this.options;
     const { ref, uid } = gone.app;
     const subjects = { id: idOf(ref, uid), name: stringifyAppRef(ref) };
     const shared = {
@@ -194,9 +200,11 @@ export class DeletionAlerts implements AlertSource<DeletionAlert> {
         kind: `admin-${kind}`,
         subject: subjects.id,
       })),
-    ].filter(it => this.options.table.told(it));
+    ]
+      .map(it => table.keyOf(it.kind, subjects.name, it.subject))
+      .filter(it => table.told(it));
     return [
-      ...open.map(key => ({ ...shared, ...key })),
+      ...open.map(key => ({ ...shared, ...key, appName: subjects.name })),
       ...gone.owners.map(owner => ({
         ...shared,
         ...{

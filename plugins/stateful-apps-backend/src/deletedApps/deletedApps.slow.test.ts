@@ -313,6 +313,30 @@ it('replaces the open alert of a deleted app, and the notice of an app that retu
   ]);
 });
 
+it('names an open loss in the notification that replaces its alert', async () => {
+  await start();
+  const alerts = () =>
+    stage.notifications
+      .map(it => it.payload)
+      .filter(it => it.topic === 'verdict');
+  const { store } = stage.world;
+  for (const ordinal of [0, 1, 2]) {
+    const pod = `${stage.set}-${ordinal}`;
+    store.delete('persistentvolumeclaims', 'course', `data-${pod}`);
+    store.delete('pods', 'course', pod);
+  }
+  await stage.until(() => alerts().length);
+  await stage.pass(LONG_MS);
+  remove();
+  await stage.pass(LONG_MS);
+  expect(alerts().findLast(it => it.scope === alerts()[0].scope)).toMatchObject(
+    {
+      title: expect.stringMatching(/was deleted with an open data loss$/),
+      severity: 'high',
+    },
+  );
+});
+
 it('forgets an app that only left the watched namespaces', async () => {
   await start();
   jest

@@ -15,7 +15,7 @@ type Options = {
     ConstructorParameters<typeof DeletedApps>[0] &
     ConstructorParameters<typeof LostApps>[0] &
     ConstructorParameters<typeof DeletionAlerts>[0],
-  'known' | 'deleted' | 'table' | 'recreations' | 'onDeleted'
+  'known' | 'deleted' | 'table' | 'incidents' | 'recreations' | 'onDeleted'
 >;
 
 /** Starts to record apps, and to notify the owners of deleted ones. */
@@ -43,8 +43,8 @@ export async function startDeletedApps(options: Options): Promise<{
   });
   const deleted = new DeletedApps({ ...options, known });
   const lost = new LostApps({ ...options, known, deleted });
-  const { outbox, table, delayMs } = options.alerts;
-  const parts = { known, deleted, recreations, table, delayMs };
+  const { outbox, table, incidents, delayMs } = options.alerts;
+  const parts = { known, deleted, recreations, table, incidents, delayMs };
   const source = new DeletionAlerts({ ...options, ...parts });
   outbox.add(source);
   const stop = known.start(() => source.sweep());

@@ -207,6 +207,21 @@ describe.each(databases.eachSupportedId())(
         ]);
       });
 
+      it('leave out an administrator who gets the loss as its owner', async () => {
+        members = ['user:default/ada', 'user:default/bob'];
+        const owner = { 'stateful-apps.io/expected-owner': 'user:ada' };
+        show('a', status('needs-person', 'VolumeLost'), owner);
+        await wait(2);
+        show('a', {}, owner);
+        await wait(2);
+        const toAdmins = { entityRef: [OPS], excludeEntityRef: [members[0]] };
+        const toOwner = { entityRef: [members[0]] };
+        expect(send.mock.calls.map(([it]) => it.recipients)).toMatchObject([
+          ...[toOwner, toAdmins],
+          ...[toOwner, toAdmins],
+        ]);
+      });
+
       it('are not sent if notifications are disabled', async () => {
         await restart({ notifications: { enabled: false } });
         show('a', LOST);
@@ -273,7 +288,9 @@ describe.each(databases.eachSupportedId())(
         await wait(2);
         show('a');
         await wait(2);
-        expect(payloads()[1].title).toMatch(/but data was lost$/);
+        expect(payloads()[1].title).toBe(
+          'The reported problems have ended for course/a on one, but data was lost',
+        );
       });
 
       it('wait for the catalog, a member and the inbox', async () => {

@@ -2,13 +2,13 @@ import { appLink } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ADMIN_RULES,
   adminDigest,
-  endOfDigest,
   Notice,
 } from '@stateful-apps/engine/notifications';
 import { AppOwners } from '../auth/owners';
 import { Alert, AlertSource, Message } from './Alert';
 import { AlertRow, AlertTable } from './AlertTable';
 import { AppCase, AppCases, FLEET_PAGE } from './AppCases';
+import { Incidents } from './Incidents';
 
 const FIXED: Notice = {
   title: 'A reported problem with the setup of backups is fixed',
@@ -34,7 +34,11 @@ export class AdminAlerts implements AlertSource<AdminAlert> {
       admins: string[];
       cases: AppCases;
       table: AlertTable;
-      owners: Pick<AppOwners, 'load' | 'of' | 'problemsOf' | 'recipientsFor'>;
+      owners: Pick<
+        AppOwners,
+        'load' | 'of' | 'problemsOf' | 'recipientsFor' | 'usersOwning'
+      >;
+      incidents: Incidents;
       delayMs: number;
     },
   ) {}
@@ -73,10 +77,17 @@ export class AdminAlerts implements AlertSource<AdminAlert> {
     })).filter(it => it.kind !== 'backup' || !this.#setup.has(MISSING_STORE));
     for (const app of cases.all())
       for (const { kind: problem, stored: kind, rule } of rules) {
-        const key = { kind, subject: app.id };
+        const key = table.keyOf(kind, app.name, app.id);
         const finding = rule(app, table.told(key));
         if (finding)
-          alerts.push({ ...finding, ...key, app, problem, source: this });
+          alerts.push({
+            ...finding,
+            ...key,
+            app,
+            appName: app.name,
+            problem,
+            source: this,
+          });
       }
     return alerts;
   }
@@ -115,18 +126,32 @@ export class AdminAlerts implements AlertSource<AdminAlert> {
       isOwned: this.#isOwned(it.app!),
     }));
     const message = await this.#messageOf(alerts, adminDigest(problems));
-    const isOneApp = alerts.every(it => it.subject === app.id);
+    const isOneApp = alerts.every(it => it.appName === app.name);
+    // An administrator who owns all these apps gets the owners' alert of each loss.
+    const excluded = alerts.every(it => it.problem === 'data')
+      ? await this.options.owners.usersOwning(
+          alerts.map(it => it.app!.record),
+          this.options.admins,
+        )
+      : [];
     return (
       message && {
         ...message,
+        excluded,
         ...(isOneApp && { link: appLink(app.view.ref, undefined) }),
       }
     );
   }
 
-  close(last: AdminAlert, rows: AlertRow[]): Promise<Message | undefined> {
-    const wasLost = rows.some(it => it.kind === 'admin-data');
-    return this.#messageOf(rows, last.app ? endOfDigest(wasLost) : FIXED);
+  async close(
+    last: AdminAlert,
+    rows: AlertRow[],
+  ): Promise<Message | undefined> {
+    const { incidents } = this.options;
+    return this.#messageOf(
+      rows,
+      last.app ? await incidents.endOfDigest(rows) : FIXED,
+    );
   }
 
   /** An app whose owners the catalog does not report may have some. */

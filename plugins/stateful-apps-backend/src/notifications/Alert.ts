@@ -12,6 +12,8 @@ export interface Message extends Recipients {
   name: string;
   /** Whom to tell of the end. Default: `entityRefs`. */
   remember?: string[];
+  /** Users among the recipients who get another notification about all its problems. */
+  excluded?: string[];
   /** Set if its alerts do not each have their own notification. */
   isDigest?: boolean;
 }
@@ -19,6 +21,8 @@ export interface Message extends Recipients {
 /** A finding, and how to address it. */
 export interface Alert extends AlertKey, Finding {
   source: AlertSource<any>;
+  /** From `stringifyAppRef`, if it is about the problem of an app. */
+  appName?: string;
 }
 
 /** Lists what is wrong now. The outbox decides when to send it, and sends it once. */
@@ -39,11 +43,16 @@ export const MAX_SCOPE = 255;
 export function toNotification(
   { notice, topic, link }: Message,
   entityRef: string[],
-  scope: string,
+  { scope, excluded }: Pick<AlertRow, 'scope' | 'excluded'>,
 ): NotificationSendOptions {
   const { title, description, severity } = notice;
+  const excludeEntityRef: string[] = JSON.parse(excluded ?? '[]');
   return {
-    recipients: { type: 'entity', entityRef },
+    recipients: {
+      type: 'entity',
+      entityRef,
+      ...(excludeEntityRef.length > 0 && { excludeEntityRef }),
+    },
     payload: {
       title: title.slice(0, MAX_TITLE),
       description,

@@ -9,9 +9,11 @@ const BATCH = 200;
 export interface AlertRow {
   kind: string;
   subject: string;
+  /** The app's name, which outlives the UID in `subject`. */
+  app?: string | null;
   told: string;
   /**
-   * - `sending`, `ending`: a backend replica is sending the alert, or its end.
+   * - `sending`, `ending`: the alert, or its end, is being sent or awaits a retry. It may have arrived.
    * - `nobody`: no recipient had a member.
    * - `unsure`: it was accepted while the catalog did not respond to this plugin.
    */
@@ -20,31 +22,51 @@ export interface AlertRow {
   scope: string;
   /** JSON. They also hear of the end, even if they no longer own the app. */
   recipients: string;
+  /** JSON. These users get neither the alert nor its end, because they have another for the problem. */
+  excluded?: string | null;
   is_digest: boolean;
   at: string;
-  /** When it was last written, or its subject was last known to exist. */
+  /** When it was last written, or its subject was last known to exist. A claim expires a fixed time later. */
   seen_at: string;
   version: string;
 }
 
 export type AlertKey = Pick<AlertRow, 'kind' | 'subject'>;
 
-/** A row as it was read, and its next value. */
+/** A row as it was read, and its next value, which gets a new version. */
 export type Swap = AlertKey & {
   from?: AlertRow;
-  to?: Omit<AlertRow, 'version'>;
+  to?: AlertRow;
 };
+
+export const isClaimed = (row?: AlertRow): boolean =>
+  row?.state === 'sending' || row?.state === 'ending';
 
 /** The alerts that all backend replicas share. Reads are from memory, so an idle app costs no query. */
 export class AlertTable {
   #rows = new Map<string, Map<string, AlertRow>>();
+  /** The subjects of the open alerts, by app and kind. */
+  #open = new Map<string, Set<string>>();
 
   constructor(private readonly knex: Knex) {}
 
   async load(): Promise<void> {
     const rows = await this.knex<AlertRow>(TABLE);
     this.#rows = new Map();
+    this.#open = new Map();
     for (const row of rows) this.#put(row, row);
+  }
+
+  /** The rows that share a notification, as the database has them now. */
+  async readScope(scope: string): Promise<AlertRow[]> {
+    return this.knex<AlertRow>(TABLE).where({ scope }).orderBy('subject');
+  }
+
+  /** The key of an app's open alert, which can be an earlier StatefulSet's. Default: `subject`. */
+  keyOf(kind: string, app: string, subject: string): AlertKey {
+    const open = this.#open.get(`${kind} ${app}`);
+    const [earlier = subject] = !open || open.has(subject) ? [] : open;
+    return { kind, subject: earlier };
   }
 
   get({ kind, subject }: AlertKey): AlertRow | undefined {
@@ -62,7 +84,7 @@ export class AlertTable {
     return maps.flatMap(it => [...(it?.values() ?? [])]);
   }
 
-  /** Writes each row that no other replica has changed since it was read, and returns those. */
+  /** Writes each row that no other replica has changed since it was read, and returns those as written. */
   async swap<T extends Swap>(swaps: readonly T[]): Promise<T[]> {
     const version = randomUUID();
     const keyOf = (it: T) => `${it.kind} ${it.subject}`;
@@ -74,11 +96,15 @@ export class AlertTable {
         if (await write(trx, swap, version)) written.push(swap);
       return written;
     });
-    for (const swap of won) this.#put(swap, swap.to && { ...swap.to, version });
-    return won;
+    const stored = won.map(it => ({
+      ...it,
+      to: it.to && { ...it.to, version },
+    }));
+    for (const swap of stored) this.#put(swap, swap.to);
+    return stored;
   }
 
-  /** Deletes the rows that were last seen before a time, except the open ones of these subjects. */
+  /** Deletes the rows that were last seen before a time, except the open ones of these subjects or apps. */
   async prune(
     before: string,
     present: readonly string[],
@@ -86,7 +112,7 @@ export class AlertTable {
   ): Promise<void> {
     for (const subjects of chunk(present, BATCH))
       await this.knex(TABLE)
-        .whereIn('subject', subjects)
+        .where(it => it.whereIn('subject', subjects).orWhereIn('app', subjects))
         .whereIn('state', ['delivered', 'nobody', 'unsure'])
         .update({ seen_at: now });
     await this.knex(TABLE)
@@ -98,8 +124,15 @@ export class AlertTable {
   #put({ kind, subject }: AlertKey, row: AlertRow | undefined): void {
     const ofKind = this.#rows.get(kind) ?? new Map<string, AlertRow>();
     this.#rows.set(kind, ofKind);
+    this.#open.get(`${kind} ${ofKind.get(subject)?.app}`)?.delete(subject);
     if (row) ofKind.set(subject, row);
     else ofKind.delete(subject);
+    if (!row?.app || row.state === 'ended') return;
+    const key = `${kind} ${row.app}`;
+    this.#open.set(
+      key,
+      (this.#open.get(key) ?? new Set<string>()).add(subject),
+    );
   }
 }
 

@@ -18,7 +18,7 @@ export interface AppCase extends AlertCase {
   record: AppRecord;
   /** Outlives the StatefulSet. */
   name: string;
-  /** A recreated StatefulSet is another subject. */
+  /** A recreated StatefulSet has another, but continues the open alerts. */
   id: string;
 }
 

@@ -3,21 +3,28 @@ import { toError } from '@backstage/errors';
 import { NotificationService } from '@backstage/plugin-notifications-node';
 import { groupBy } from '@stateful-apps/backstage-plugin-common/internal';
 import { dueBatches } from '@stateful-apps/engine/notifications';
+import { withDeadline } from '../lib/async';
 import { Clock, isoTime } from '../lib/clock';
 import { Alert, AlertSource } from './Alert';
-import { AlertTable } from './AlertTable';
-import { Courier, isPending } from './Courier';
+import { AlertRow, AlertTable, isClaimed } from './AlertTable';
+import {
+  CLAIM_MS,
+  Courier,
+  DueAlert,
+  isPending,
+  isPluginMissing,
+  retryMsAfter,
+} from './Courier';
 
 const TICK_MS = 5_000;
 /** How often alerts that wait for a recipient are examined again. */
 const RECHECK_MS = 15_000;
 /** Another replica can have sent an alert whose problem this one never saw. */
 const RELOAD_MS = 60_000;
-/** A replica that has not sent its notification after this time has probably stopped. */
-const CLAIM_MS = 120_000;
-const MAX_RETRY_MS = 10 * 60_000;
+/** How long a shutdown waits for responses. A request without one is repeated later. */
+const STOP_MS = 5_000;
 
-type Timed = Alert & { dueAt: number };
+type Timed = DueAlert & { dueAt: number };
 
 const keyOf = ({ kind, subject, told }: Alert) => `${kind} ${subject} ${told}`;
 
@@ -34,7 +41,11 @@ export class Outbox {
   #examined = new Set<string>();
   #nextAt = 0;
   #loadedAt = -Infinity;
-  #failures = 0;
+  /** The rounds in a row that found the notifications plugin missing. */
+  #misses = 0;
+  /** The last error, until no notification awaits a retry. */
+  #error?: { cause: unknown; isOfRound: boolean };
+  #isStopped = false;
   #round?: Promise<void>;
   #cancel = () => {};
 
@@ -48,7 +59,10 @@ export class Outbox {
       logger: LoggerService;
     },
   ) {
-    this.#courier = new Courier(options);
+    this.#courier = new Courier({
+      ...options,
+      onError: error => this.#failed(error),
+    });
   }
 
   add<T extends Alert>(source: AlertSource<T>): void {
@@ -75,6 +89,7 @@ export class Outbox {
             state: 'delivered' as const,
             at,
             seen_at: at,
+            version: '',
           },
         })),
     );
@@ -84,13 +99,20 @@ export class Outbox {
 
   async stop(): Promise<void> {
     this.#cancel();
-    await this.#round;
+    this.#isStopped = true;
+    const idle = Promise.resolve(this.#round).then(() => this.#courier.idle());
+    await withDeadline(this.options.clock, STOP_MS, idle).catch(() => {});
+  }
+
+  /** Why a notification of this replica still awaits a retry. */
+  get failure(): string | undefined {
+    return this.#error && toError(this.#error.cause).message;
   }
 
   #tick(): void {
     const { clock } = this.options;
     const now = clock.now();
-    const work = this.#findWork();
+    const work = this.#findWork(this.#list());
     const nextDue = Math.min(
       ...new Set(work.map(it => it.dueAt).filter(it => it > now)),
     );
@@ -109,82 +131,104 @@ export class Outbox {
     });
   }
 
-  /** The findings that differ from what was sent. */
-  #findWork(): Timed[] {
-    const { table, clock } = this.options;
-    const now = clock.now();
-    const before = this.#since;
-    this.#since = new Map();
+  #list(): DueAlert[] {
     return this.#sources
       .flatMap((it): Alert[] => it.list())
-      .flatMap(alert => {
-        const row = table.get(alert);
-        const isClaimed = row?.state === 'sending' || row?.state === 'ending';
-        if (isClaimed && now < Date.parse(row.seen_at) + CLAIM_MS) return [];
-        const isSent = table.told(alert) === alert.told;
-        if (isSent && !isClaimed && !isPending(row)) return [];
-        const phase = `${alert.kind} ${alert.subject} ${alert.phase ?? alert.told}`;
-        const since = before.get(phase) ?? now;
-        this.#since.set(phase, since);
-        return { ...alert, dueAt: isSent ? since : since + alert.delayMs };
-      });
+      .map(alert => ({ ...alert, row: this.options.table.get(alert) }));
   }
 
-  /** Never rejects. One notification that fails does not hold back the others. */
+  /** The findings that differ from what was sent. */
+  #findWork(alerts: DueAlert[]): Timed[] {
+    const now = this.options.clock.now();
+    const before = this.#since;
+    this.#since = new Map();
+    return alerts.flatMap(alert => {
+      const { row } = alert;
+      if (isSent(alert) && !isClaimed(row) && !isPending(row)) return [];
+      const phase = `${alert.kind} ${alert.subject} ${alert.phase ?? alert.told}`;
+      const since = before.get(phase) ?? now;
+      this.#since.set(phase, since);
+      if (isClaimed(row) && now < Date.parse(row!.seen_at) + CLAIM_MS)
+        return [];
+      return { ...alert, dueAt: isSent(alert) ? since : since + alert.delayMs };
+    });
+  }
+
+  /** Never rejects. One notification that fails or hangs does not hold back the others. */
   async #run(): Promise<void> {
-    const { clock, logger } = this.options;
-    const errors: unknown[] = [];
-    const attempt = (work: Promise<void>) =>
-      work.catch(error => void errors.push(error));
-    await attempt(this.#deliver(attempt));
-    this.#failures = errors.length > 0 ? this.#failures + 1 : 0;
-    // Backstage's notification client does not retry.
-    const retryMs = Math.min(TICK_MS * 2 ** (this.#failures - 1), MAX_RETRY_MS);
+    const { table, clock } = this.options;
+    const attempt = async (work: () => Promise<void>) => {
+      if (!this.#isStopped) await work().catch(error => this.#failed(error));
+    };
+    if (this.#error) this.#error.isOfRound = false;
+    await attempt(() => this.#deliver(attempt));
+    const { cause, isOfRound } = this.#error ?? {};
+    // A claim that has long expired is of an alert whose cause is unknown now.
+    const retriedSince = clock.now() - CLAIM_MS - RELOAD_MS;
+    const isRetrying = (row: AlertRow) =>
+      isClaimed(row) && Date.parse(row.seen_at) > retriedSince;
+    if (!isOfRound && !table.all().some(isRetrying)) this.#error = undefined;
+    this.#misses = isOfRound && isPluginMissing(cause) ? this.#misses + 1 : 0;
     this.#nextAt =
-      clock.elapsed() + (this.#failures > 0 ? retryMs : RECHECK_MS);
-    if (this.#failures === 1)
-      logger.warn(
-        `Cannot send notifications. ${adviceAfter(errors[0])}`,
-        toError(errors[0]),
+      clock.elapsed() +
+      (this.#misses > 0 ? retryMsAfter(this.#misses) : RECHECK_MS);
+  }
+
+  #failed(cause: unknown): void {
+    const advice = isPluginMissing(cause)
+      ? 'Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.'
+      : 'They will be retried.';
+    if (!this.#error)
+      this.options.logger.warn(
+        `Cannot send notifications. ${advice}`,
+        toError(cause),
       );
+    this.#error = { cause, isOfRound: true };
   }
 
   async #deliver(
-    attempt: (work: Promise<void>) => Promise<void>,
+    attempt: (work: () => Promise<void>) => Promise<void>,
   ): Promise<void> {
-    const { table, clock, delayMs } = this.options;
+    const { clock, delayMs } = this.options;
     await this.#load();
-    const work = this.#findWork();
+    const listed = this.#list();
+    const work = this.#findWork(listed);
     const due = work.filter(it => it.dueAt <= clock.now());
     const isSilent = (it: Alert) => !it.notice;
     if (due.some(isSilent))
-      await attempt(this.#courier.record(due.filter(isSilent)));
+      await attempt(() => this.#courier.record(due.filter(isSilent)));
 
     // A problem that has changed leaves its digest, and is then a new alert.
-    const hasLeft = (it: Alert) =>
-      !it.told ||
-      (!!table.get(it)?.is_digest && (table.told(it) ?? it.told) !== it.told);
+    const hasLeft = (it: DueAlert) =>
+      !it.told || (!!it.row?.is_digest && (toldOf(it) ?? it.told) !== it.told);
     const spoken = due.filter(it => !isSilent(it));
-    const ended = spoken.filter(hasLeft);
-    const repeated = spoken.filter(it => it.told && it.told === table.told(it));
-    const byScope = (alerts: Timed[]) =>
-      groupBy(alerts, it => table.get(it)!.scope);
+    const isOpen = (it: DueAlert) => !isSilent(it) && !!it.told && isSent(it);
+    const byScope = (alerts: Timed[]) => groupBy(alerts, it => it.row!.scope);
     const fresh = work.filter(
-      it => !isSilent(it) && !hasLeft(it) && it.told !== table.told(it),
+      it => !isSilent(it) && !hasLeft(it) && !isSent(it),
     );
-    for (const alerts of byScope(ended))
-      await attempt(this.#courier.close(alerts));
-    for (const alerts of byScope(repeated))
-      await attempt(this.#courier.open(alerts));
+    for (const alerts of byScope(spoken.filter(hasLeft)))
+      await attempt(() => this.#courier.close(alerts));
+    for (const alerts of byScope(spoken.filter(isOpen))) {
+      // A repeated digest replaces the earlier one, so it names that one's problems too.
+      const { scope, is_digest: isDigest } = alerts[0].row!;
+      const delivered = (isDigest ? listed : []).filter(
+        it =>
+          it.row?.scope === scope &&
+          it.row.state === 'delivered' &&
+          isOpen(it) &&
+          it.source === alerts[0].source,
+      );
+      await attempt(() => this.#courier.open([...alerts, ...delivered]));
+    }
     for (const source of this.#sources) {
       const own = fresh.filter(it => it.source === source);
       if (!own.some(it => it.dueAt <= clock.now())) continue;
-      for (const batch of dueBatches(
-        await source.group(own),
-        clock.now(),
-        delayMs,
-      ))
-        await attempt(this.#courier.open(batch));
+      await attempt(async () => {
+        const grouped = await source.group(own);
+        for (const batch of dueBatches(grouped, clock.now(), delayMs))
+          await attempt(() => this.#courier.open(batch));
+      });
     }
   }
 
@@ -194,10 +238,11 @@ export class Outbox {
   }
 }
 
-/** What to do about a notification that was not sent. Only a 404 means that the plugin is missing. */
-function adviceAfter(error: unknown): string {
-  const { statusCode, message } = error as Error & { statusCode?: number };
-  return statusCode === 404 || /\bfailed with status 404\b/.test(message)
-    ? 'Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.'
-    : 'They will be retried.';
+/** `told` of the open alert. */
+function toldOf({ row }: DueAlert): string | undefined {
+  return row?.state === 'ended' ? undefined : row?.told;
+}
+
+function isSent(alert: DueAlert): boolean {
+  return toldOf(alert) === alert.told;
 }

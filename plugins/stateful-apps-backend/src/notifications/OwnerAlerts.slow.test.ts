@@ -200,14 +200,15 @@ describe('alerts to owners', () => {
     expect(titles()[1]).toMatch(/healthy again$/);
   });
 
-  it('notifies again for a recreated app', async () => {
+  it('continues the alert of a recreated app', async () => {
     await see('needs-person', 2 * MINUTE);
     const { ref } = makeView();
     replicas[0].apps.remove(ref, 'deleted');
     await see('needs-person', 2 * MINUTE, 'second');
-    expect(sent).toHaveLength(2);
+    expect(sent).toHaveLength(1);
     await see('healthy', 2 * MINUTE, 'second');
-    expect(titles()[2]).toMatch(/healthy again$/);
+    expect(titles()[1]).toMatch(/healthy again$/);
+    expect(sent[1].payload.scope).toBe(sent[0].payload.scope);
   });
 
   it('reports the recovery however long the problem lasted', async () => {

@@ -1,19 +1,12 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
-  AppRef,
-  FailureMode,
-  RepairRun,
-} from '@stateful-apps/backstage-plugin-common';
-import {
   appLink,
   entityPaths,
-  hasTrait,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { recoveryNotice } from '@stateful-apps/engine/history';
 import {
   AlertRule,
   certificateAlert,
-  endOfDigest,
   keysAlert,
   lossAlert,
   Notice,
@@ -25,11 +18,11 @@ import {
   toolAlert,
 } from '@stateful-apps/engine/notifications';
 import { AppOwners } from '../auth/owners';
-import { MAX_ENTRIES, TimelineStore } from '../history/timeline/TimelineStore';
 import { AppRecord } from '../status/AppStore';
 import { Alert, AlertSource, Message } from './Alert';
 import { AlertRow, AlertTable } from './AlertTable';
 import { AppCase, AppCases, FLEET_PAGE } from './AppCases';
+import { Incidents } from './Incidents';
 
 /** Fewer alerts of one kind each get their own notification, with its link and its next step. */
 const DIGEST_FROM = 5;
@@ -39,7 +32,7 @@ export const OWNER_RULES: ReadonlyArray<{
   kind: string;
   rule: AlertRule;
   topic: Message['topic'];
-  /** By `name`, an alert continues if the StatefulSet is recreated. */
+  /** The subject of a new alert. Stored rows have it, so it cannot change. */
   by: 'id' | 'name';
 }> = [
   { kind: 'status', rule: statusAlert, topic: 'verdict', by: 'id' },
@@ -66,8 +59,9 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
       cases: AppCases;
       table: AlertTable;
       owners: Pick<AppOwners, 'load' | 'of' | 'recipientsOf'>;
-      timelines?: Pick<TimelineStore, 'list'>;
-      journal?: { list(ref: AppRef): Promise<RepairRun[]> };
+      incidents: Incidents;
+      /** The entities whose tab lists the app. Never rejects. */
+      listedBy(record: AppRecord): Promise<string[]>;
       /** Whether one alert to the administrators stands for the failing backups of all apps. */
       isCovered(): boolean;
       /** Whether a user has turned the app's schedule off through this plugin. */
@@ -86,11 +80,18 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
           isCovered()
         )
           continue;
-        const key = { kind, subject: app[by] };
+        const key = table.keyOf(kind, app.name, app[by]);
         const told = table.told(key);
         const finding = rule(app, told);
         if (finding)
-          alerts.push({ ...finding, ...key, app, topic, source: this });
+          alerts.push({
+            ...finding,
+            ...key,
+            app,
+            appName: app.name,
+            topic,
+            source: this,
+          });
       }
     return alerts;
   }
@@ -141,41 +142,25 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
   }
 
   async close(last: OwnerAlert, rows: AlertRow[]): Promise<Message> {
-    const [{ told, at, is_digest }] = rows;
-    if (is_digest) {
-      const wasLost = rows.some(it =>
-        hasTrait(it.told.split(' ')[1] as FailureMode, 'tells-loss'),
-      );
-      return {
-        ...(await this.#messageOf(last, endOfDigest(wasLost))),
-        link: FLEET_PAGE,
-      };
+    const { incidents } = this.options;
+    if (rows[0].is_digest) {
+      const notice = await incidents.endOfDigest(rows);
+      return { ...(await this.#messageOf(last, notice)), link: FLEET_PAGE };
     }
     if (last.kind !== 'status') return this.#messageOf(last, last.notice!);
-    const { view, statefulSet: set } = last.app.record;
-    const { items: timeline = [] } =
-      (await this.options.timelines?.list(view.ref, { limit: MAX_ENTRIES })) ??
-      {};
-    const runs = await this.options.journal?.list(view.ref);
-    return this.#messageOf(
-      last,
-      recoveryNotice(last.notice!, {
-        told,
-        alertedAt: at,
-        timeline,
-        runs,
-        set,
-      }),
-    );
+    const incident = await incidents.of(last.app.record, rows[0]);
+    return this.#messageOf(last, recoveryNotice(last.notice!, incident));
   }
 
-  /** Links to the app's tab or page. */
+  /** Links to the tab of an entity that lists the app, or else to the app's page. */
   async #messageOf(
     { app, kind, topic }: OwnerAlert,
     notice: Notice,
   ): Promise<Message> {
-    const { owners } = this.options;
+    const { owners, listedBy } = this.options;
     const { ref, entityRefs } = app.view;
+    const listing = entityRefs.length > 0 ? await listedBy(app.record) : [];
+    const entityRef = entityRefs.find(it => listing.includes(it));
     const { repair, tab } = notice;
     const recipients = await owners.recipientsOf(app.record);
     return {
@@ -190,7 +175,7 @@ export class OwnerAlerts implements AlertSource<OwnerAlert> {
       name: kind === 'status' ? app.name : `${app.name}:${kind}`,
       link: appLink(
         ref,
-        entityRefs[0] && entityPaths(parseEntityRef(entityRefs[0])).tabPath,
+        entityRef && entityPaths(parseEntityRef(entityRef)).tabPath,
         new URLSearchParams({ ...(repair && { repair }), ...(tab && { tab }) }),
       ),
     };

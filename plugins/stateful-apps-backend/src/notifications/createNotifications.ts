@@ -4,21 +4,31 @@ import { FeatureContext } from '../core/FeatureContext';
 import { isoTime } from '../lib/clock';
 import { readDuration } from '../lib/durationSettings';
 import { AdminAlerts } from './AdminAlerts';
+import { AlertDelivery } from './AlertDelivery';
 import { AlertTable } from './AlertTable';
 import { AppCases } from './AppCases';
 import { publishVerdicts } from './events';
+import { Incidents } from './Incidents';
 import { Outbox } from './Outbox';
 import { OwnerAlerts } from './OwnerAlerts';
 
 type Options = Pick<
   FeatureContext,
-  'config' | 'knex' | 'clock' | 'logger' | 'notifications' | 'store'
+  | 'config'
+  | 'knex'
+  | 'clock'
+  | 'logger'
+  | 'notifications'
+  | 'store'
+  | 'discovery'
+  | 'auth'
 > &
   Pick<ConstructorParameters<typeof AppCases>[0], 'reportOf'> &
   Pick<
     ConstructorParameters<typeof OwnerAlerts>[0],
-    'owners' | 'timelines' | 'journal' | 'wasTurnedOff'
+    'owners' | 'listedBy' | 'wasTurnedOff'
   > &
+  Omit<ConstructorParameters<typeof Incidents>[0], 'apps'> &
   Pick<ConstructorParameters<typeof AdminAlerts>[0], 'owners'>;
 
 /** @throws if a setting is invalid. */
@@ -38,7 +48,9 @@ export function createAlerts(options: Options) {
   const admins =
     parseAccessRules(config.getOptional('statefulApps.access'))?.adminGroups ??
     [];
-  const shared = { ...options, apps: options.store, table, delayMs };
+  const apps = options.store;
+  const incidents = new Incidents({ ...options, apps });
+  const shared = { ...options, apps, table, incidents, delayMs };
   const cases = new AppCases(shared);
   const outbox = new Outbox(shared);
   const adminAlerts = new AdminAlerts({ ...shared, cases, admins });
@@ -54,6 +66,8 @@ export function createAlerts(options: Options) {
     outbox,
     table,
     adminAlerts,
+    incidents,
+    delivery: new AlertDelivery({ ...options, isEnabled, admins, outbox }),
     /** Absent if notifications are disabled. */
     delayMs: isEnabled ? delayMs : undefined,
     start: async () => (isEnabled ? outbox.start() : undefined),

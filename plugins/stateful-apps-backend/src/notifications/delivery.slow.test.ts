@@ -9,6 +9,7 @@ import { AppStore } from '../status/AppStore';
 import { startAlerts, untilIdle } from './__testUtils__/startAlerts';
 
 const migration = require('../../migrations/20270108_alerts');
+const alertApps = require('../../migrations/20270110_d_alert_apps');
 
 jest.setTimeout(120_000);
 
@@ -222,6 +223,7 @@ describe.each(databases.eachSupportedId())('alerts in %p', id => {
       await migration.down(knex);
       await knex(alert.table).insert(alert.row);
       await migration.up(knex);
+      await alertApps.up(knex);
       await restart();
       await wait();
       staffed = ['shop'];

@@ -2,6 +2,7 @@ import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { openDatabase } from '../lib/database/openDatabase';
 
 const migration = require('../../migrations/20270108_alerts');
+const alertApps = require('../../migrations/20270110_d_alert_apps');
 
 const databases = TestDatabases.create({ disableDocker: true });
 const AT = '2027-01-06T09:00:00.000Z';
@@ -74,6 +75,31 @@ it.each(databases.eachSupportedId())(
         state: 'nobody',
         recipients: `["${SHOP}"]`,
       },
+    ]);
+  },
+);
+
+it.each(databases.eachSupportedId())(
+  'names the app of every open alert of 0.11.0, in %p',
+  async id => {
+    const knex = await databases.init(id);
+    await openDatabase(mockServices.database({ knex, migrations: {} }));
+    await alertApps.down(knex);
+    await knex('known_apps').insert({ ...APP, uid: 'u', record: '{}' });
+    const row = {
+      ...{ kind: 'status', told: 'x', state: 'delivered', recipients: '[]' },
+      ...{ at: AT, seen_at: AT, version: '', scope: `one/shop/first:${AT}` },
+    };
+    await knex('alerts').insert([
+      { ...row, subject: 'one u', is_digest: true },
+      { ...row, subject: 'one v', is_digest: false },
+      { ...row, subject: 'one w', is_digest: true },
+    ]);
+    await alertApps.up(knex);
+    expect(await knex('alerts').orderBy('subject').pluck('app')).toEqual([
+      'one/shop/db',
+      'one/shop/first',
+      null,
     ]);
   },
 );

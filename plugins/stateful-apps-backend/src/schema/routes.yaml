@@ -1213,6 +1213,22 @@ paths:
         '401': { $ref: '#/components/responses/Error' }
         '403': { $ref: '#/components/responses/Error' }
 
+  /setup/test-alert:
+    post:
+      operationId: SendTestAlert
+      summary: Sends a test alert to the caller
+      description: >-
+        For users only. Requires the permissions of the setup check. A failure
+        is reported in the result, not as an error response.
+      responses:
+        '200':
+          description: Whether Backstage accepted the alert
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/SetupCheck' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+
   /create/options:
     get:
       operationId: GetCreateOptions

@@ -28,6 +28,7 @@ import { mapLimited } from '../lib/async';
 import { isoTime } from '../lib/clock';
 import { isTemporary, isSqlite } from '../lib/database/openDatabase';
 import { RepairSettings } from '../lib/repairSettings';
+import { AlertDelivery } from '../notifications/AlertDelivery';
 import { RecoveryChecks } from '../operations/recovery/RecoveryChecks';
 import { readNamespaces } from '../watch/DefaultFleetWatcher';
 import { readWatchScope } from '../watch/watchScope';
@@ -55,6 +56,7 @@ interface Options extends ClusterCheckOptions {
   /** Absent if backups are disabled. */
   storage?: Storage;
   owners?: Pick<AppOwners, 'listUnowned' | 'listMissing'>;
+  delivery?: Pick<AlertDelivery, 'gather'>;
   recoveryChecks?: RecoveryChecks;
   faults?: readonly StartupFault[];
   knex: Knex;
@@ -91,13 +93,15 @@ export class SetupChecker {
         config.getOptionalBoolean(`statefulApps.${section}.enabled`) === true,
       off,
     });
-    const [clusters, database, store, unowned, missing] = await Promise.all([
-      this.#checkClusters(budget),
-      this.#checkDatabase(budget),
-      storage && this.#checkStore(storage, budget),
-      owners && budget.attempt(() => owners.listUnowned()),
-      owners && budget.attempt(() => owners.listMissing()),
-    ]);
+    const [clusters, database, store, unowned, missing, alerts] =
+      await Promise.all([
+        this.#checkClusters(budget),
+        this.#checkDatabase(budget),
+        storage && this.#checkStore(storage, budget),
+        owners && budget.attempt(() => owners.listUnowned()),
+        owners && budget.attempt(() => owners.listMissing()),
+        this.#options.delivery?.gather(),
+      ]);
     return {
       now,
       isUnconfigured: !config.has('statefulApps'),
@@ -112,6 +116,7 @@ export class SetupChecker {
       ...clusters,
       database,
       store,
+      alerts,
     };
   }
 

@@ -1,6 +1,7 @@
 import {
   AuditorService,
   BackstageCredentials,
+  BackstageUserPrincipal,
   HttpAuthService,
 } from '@backstage/backend-plugin-api';
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
@@ -21,6 +22,7 @@ import { auditEvent } from '../auth/audit';
 import { decide } from '../auth/decide';
 import { RouteTable } from '../auth/RouteTable';
 import { Clock, isoTime } from '../lib/clock';
+import { AlertDelivery } from '../notifications/AlertDelivery';
 import { SetupChecker } from './SetupChecker';
 
 /**
@@ -45,11 +47,12 @@ async function authorize(
   }
 }
 
-/** The route of the setup check. */
+/** The routes of the setup check. */
 export function addSetupRoute(
   routes: RouteTable,
   options: { authorizer: AppAuthorizer; control: AccessControl },
   checker: SetupChecker,
+  delivery: Pick<AlertDelivery, 'test'>,
 ): void {
   routes.forAllCallers('POST /setup/check', {
     read: () => ({}),
@@ -57,6 +60,16 @@ export function addSetupRoute(
     authorize: (_, call) => authorize(options.authorizer, call.credentials),
     serve: async (_, call) =>
       checker.run(await options.control.describe(call.credentials)),
+    outcome: ({ status }) => ({ meta: { status } }),
+  });
+  routes.forUsers('POST /setup/test-alert', {
+    read: () => ({}),
+    audit: () => auditEvent('setup-test-alert', 'low', undefined, {}),
+    authorize: (_, call) => authorize(options.authorizer, call.credentials),
+    serve: (_, { credentials }) =>
+      delivery.test(
+        (credentials.principal as BackstageUserPrincipal).userEntityRef,
+      ),
     outcome: ({ status }) => ({ meta: { status } }),
   });
 }

@@ -189,6 +189,7 @@ describe('the setup check, from the route to the API server', () => {
             'course/consul on good (its entity is missing',
           ),
         },
+        { id: 'alerts', status: 'failed' },
       ]);
       expect(Object.keys(result.good)).toEqual([
         ...['read', 'probe', 'create', 'repair', 'backup'].flatMap(use => [

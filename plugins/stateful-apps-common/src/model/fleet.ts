@@ -127,6 +127,8 @@ export interface AccessView {
   whyUnowned?: string;
   /** Absent if each of the app's owners reaches a user, or the catalog does not respond. */
   missingOwners?: MissingOwners;
+  /** Without an app: why alerts are not delivered. Absent if no cause is known. */
+  alertsProblem?: string;
 }
 
 /** Response of `GET /apps`. @public */

@@ -100,8 +100,18 @@ export function deletionNotice(
   };
 }
 
-/** Replaces the open alert of an app that was deleted. */
-export function endedByDeletion(ref: AppRef): Notice {
+/**
+ * Replaces the open alert of an app that was deleted.
+ *
+ * @param loss - What that alert reported, if it was a loss. A deletion does not end one.
+ */
+export function endedByDeletion(ref: AppRef, loss?: string): Notice {
+  if (loss)
+    return {
+      title: `${formatAppName(ref)} was deleted with an open data loss`,
+      description: `${loss} The data was not restored before the StatefulSet was deleted. The app's page lists the copies that remain.`,
+      severity: 'high',
+    };
   return {
     title: `The alert for ${formatAppName(ref)} ended: the app was deleted`,
     description:

@@ -3,6 +3,7 @@ import {
   HealthState,
   TimelineEntry,
 } from '../common';
+import { restoreLabel } from '../status/volumes/restores';
 import { recoveryNotice } from './recoveryNotice';
 
 const at = (minute: number) => `2027-01-01T10:${minute}:00Z`;
@@ -23,7 +24,12 @@ const done = (minute: number, sentence: string): TimelineEntry => ({
 });
 
 /** The first alert was sent at minute 21. */
-function recovery(reason: string, entries: TimelineEntry[], accepted?: number) {
+function recovery(
+  reason: string,
+  entries: TimelineEntry[],
+  accepted?: number,
+  run = {},
+) {
   return recoveryNotice(
     { title: 'kv is healthy again', description: 'Healthy.', severity: 'low' },
     {
@@ -31,7 +37,13 @@ function recovery(reason: string, entries: TimelineEntry[], accepted?: number) {
       alertedAt: at(21),
       timeline: [...entries].reverse(),
       runs: [
-        { request: { repair: 'quorum' }, ref: { name: 'kv' }, endedAt: at(22) },
+        {
+          request: { repair: 'quorum' },
+          ref: { name: 'kv' },
+          endedAt: at(22),
+          plan: { steps: [] },
+          ...run,
+        },
       ],
       set: {
         annotations: accepted
@@ -63,6 +75,26 @@ describe('a recovery', () => {
       30,
     );
     expect(description).toMatch(/RecreatedEmpty\. Restore: done\. Now:/);
+  });
+
+  const swaps = [
+    {
+      labels: restoreLabel({ sequence: 1, dataAt: Date.parse(at(15)) / 1000 }),
+    },
+  ];
+  it.each([
+    ['restore', { backup: { createdAt: at(15) }, steps: [] }],
+    [
+      'restore-volumes',
+      { steps: [{ action: { type: 'swap-volumes', swaps } }] },
+    ],
+  ])('says to which time %s restored the data', (repair, plan) => {
+    const entries = [status(20, 'VolumeLost'), done(22, 'Restore: done.')];
+    const run = { request: { repair }, plan };
+    expect(recovery('VolumeLost', entries, undefined, run).title).toBe(
+      `kv is healthy again, and was restored to ${at(15)}`,
+    );
+    expect(recovery('VolumeLost', entries, 30, run).title).toMatch(/was lost$/);
   });
 
   it('names a run that stopped waiting, without its outdated instructions', () => {

@@ -1,8 +1,10 @@
 import {
   ANNOTATION_ACCEPTED_LOSS,
+  describeBackupTime,
   FAILURE_MODES,
   FailureMode,
   hasTrait,
+  isRestore,
   RepairRun,
   StatefulSetFacts,
   TimelineEntry,
@@ -10,8 +12,10 @@ import {
   wholeSeconds,
 } from '../common';
 import { Notice } from '../notifications/Finding';
+import { restoreMarkOf } from '../status/volumes/restores';
 
-interface Incident {
+/** An alert that has ended, with its app's history. */
+export interface Incident {
   /** `Finding.told` of its last alert. */
   told: string;
   /** When its first alert was sent. Absent for an alert of an early release. */
@@ -52,39 +56,22 @@ function describeUnfinished(
   return `${run ? titleOfRun(run) : 'An operation'}: ended unfinished at ${wholeSeconds(end.at)}. Check its remaining steps in History.`;
 }
 
-/** A restore sets the annotation too, so only a later one is an operator's. */
-function describeEnd(
-  { set, runs }: Incident,
-  cause: TimelineEntry | undefined,
-  run: TimelineEntry | undefined,
-  wasLost: boolean,
-  entries: readonly TimelineEntry[],
-): string[] {
-  const accepted = Date.parse(set.annotations[ANNOTATION_ACCEPTED_LOSS] ?? '');
-  const last = Math.max(
-    0,
-    ...[run, cause].flatMap(it => (it ? Date.parse(wholeSeconds(it.at)) : [])),
-  );
-  const isAccepted = wasLost && (run ? accepted > last : accepted >= last);
-  if (!run && !isAccepted) return [describeUnfinished(entries, runs)];
-  return [
-    ...(run ? [run.sentence] : []),
-    ...(isAccepted
-      ? [
-          `The loss was accepted at ${wholeSeconds(new Date(accepted).toISOString())}, which restores no data.`,
-        ]
-      : []),
-  ];
+/** The time of the data that a run has restored. `undefined` if it is no restore. */
+function dataTimeOf({ request, plan }: RepairRun): string | undefined {
+  if (isRestore(plan.finishes?.request ?? request))
+    return plan.backup && describeBackupTime(plan.backup);
+  const [mark] = plan.steps
+    .flatMap(({ action }) =>
+      action?.type === 'swap-volumes' ? action.swaps : [],
+    )
+    .flatMap(swap => restoreMarkOf(swap) ?? []);
+  return mark && wholeSeconds(new Date(mark.dataAt * 1000).toISOString());
 }
 
-/**
- * A recovery replaces its alert, so it keeps the cause, and says how the
- * incident ended. A loss outranks any later problem of the same incident.
- *
- * @internal
- */
-export function recoveryNotice(notice: Notice, incident: Incident): Notice {
-  const [, reason] = incident.told.split(' ');
+/** What caused an incident, and what ended it. A loss outranks any later problem. */
+function reviewOf(incident: Incident) {
+  const { told, runs = [], set } = incident;
+  const [, reason = ''] = told.split(' ');
   const entries = entriesOf(incident);
   const statuses = entries.filter(it => it.state);
   const cause =
@@ -94,19 +81,57 @@ export function recoveryNotice(notice: Notice, incident: Incident): Notice {
   const run = entries.find(
     it => it.reason === 'RepairDone' && it.at >= (cause?.at ?? ''),
   );
+  // A restore sets the annotation too, so only a later one is an operator's.
+  const accepted = Date.parse(set.annotations[ANNOTATION_ACCEPTED_LOSS] ?? '');
+  const last = Math.max(
+    0,
+    ...[run, cause].flatMap(it => (it ? Date.parse(wholeSeconds(it.at)) : [])),
+  );
+  const isAccepted = wasLost && (run ? accepted > last : accepted >= last);
+  // A later run, such as the one that accepts the loss, shows that a restore did not end it.
+  const ending = run && runs.find(it => it.endedAt === run.at);
+  return {
+    ...{ reason, entries, cause, wasLost, run },
+    acceptedAt: isAccepted
+      ? wholeSeconds(new Date(accepted).toISOString())
+      : undefined,
+    restoredTo:
+      wasLost && !isAccepted && ending ? dataTimeOf(ending) : undefined,
+  };
+}
+
+/** The time of the data, if a restore by this plugin has ended the incident's loss. @internal */
+export function restoredTimeOf(incident: Incident): string | undefined {
+  return reviewOf(incident).restoredTo;
+}
+
+/**
+ * A recovery replaces its alert, so it keeps the cause, and says how the
+ * incident ended.
+ *
+ * @internal
+ */
+export function recoveryNotice(notice: Notice, incident: Incident): Notice {
+  const { reason, entries, cause, wasLost, run, acceptedAt, restoredTo } =
+    reviewOf(incident);
   const description = [
     cause
       ? `At ${wholeSeconds(cause.at)}: ${cause.sentence}`
       : `Before: ${FAILURE_MODES[reason as FailureMode] ?? `${reason}.`}`,
-    ...describeEnd(incident, cause, run, wasLost, entries),
+    run?.sentence,
+    restoredTo && `Writes after ${restoredTo} are lost.`,
+    acceptedAt &&
+      `The loss was accepted at ${acceptedAt}, which restores no data.`,
+    !run && !acceptedAt && describeUnfinished(entries, incident.runs),
     `Now: ${notice.description}`,
-  ].join(' ');
-  return wasLost
-    ? {
-        title: `${notice.title}, but data was lost`,
-        description,
-        severity: 'normal',
-        tab: 'history',
-      }
-    : { ...notice, description };
+  ]
+    .filter(Boolean)
+    .join(' ');
+  if (!wasLost) return { ...notice, description };
+  return {
+    title: `${notice.title}, ${restoredTo ? `and was restored to ${restoredTo}` : 'but data was lost'}`,
+    description,
+    severity: 'normal',
+    tab: 'history',
+  };
 }

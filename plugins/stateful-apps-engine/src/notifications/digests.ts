@@ -1,4 +1,4 @@
-import { groupBy } from '../common';
+import { AppRef, formatAppName, groupBy, listFirst } from '../common';
 import { Notice } from './Finding';
 
 /** Problems that keep coming hold back the first for at most this many further delays. */
@@ -50,12 +50,58 @@ export function ownerDigest(notices: readonly Notice[]): Notice {
   };
 }
 
-/** Replaces a digest once all its problems have ended. */
-export function endOfDigest(wasDataLost: boolean): Notice {
-  const title = 'The reported problems have ended';
-  const description =
-    "Each app's history shows whether it lost data. A problem that has changed has a later notification.";
-  return wasDataLost
-    ? { title: `${title}, but data was lost`, description, severity: 'normal' }
-    : { title, description, severity: 'low' };
+/** How the problems of one app in a digest have ended. */
+export interface DigestEnd {
+  /** Absent in the alerts of earlier releases. */
+  ref?: AppRef;
+  wasLost: boolean;
+  isDeleted: boolean;
+  /** The time of the data, if a restore ended the loss. */
+  restoredTo?: string;
+}
+
+/** Replaces a digest once all its problems have ended. A deletion ends no loss. */
+export function endOfDigest(apps: readonly DigestEnd[]): Notice {
+  const nameOf = ({ ref }: DigestEnd) => (ref ? formatAppName(ref) : 'an app');
+  const line = (label: string, some: DigestEnd[], describe = nameOf) =>
+    some.length > 0 && `${label}: ${listFirst(some.map(describe).sort())}.`;
+  const lost = apps.filter(it => it.wasLost && !it.restoredTo);
+  const restored = apps.filter(it => it.restoredTo);
+  const abandoned = lost.filter(it => it.isDeleted);
+  const others = apps.filter(it => !it.wasLost);
+  const description = [
+    line('Deleted with an open data loss', abandoned),
+    line(
+      'Lost data',
+      lost.filter(it => !it.isDeleted),
+    ),
+    line('Restored', restored, it => `${nameOf(it)} to ${it.restoredTo}`),
+    line(
+      'Deleted',
+      others.filter(it => it.isDeleted),
+    ),
+    line(
+      'No longer affected',
+      others.filter(it => !it.isDeleted),
+    ),
+    'Other alerts stay open. A problem that has changed has its own notification.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+  if (abandoned.length > 0) {
+    const subject =
+      abandoned.length === 1
+        ? `${nameOf(abandoned[0])} was`
+        : `${abandoned.length} apps were`;
+    const title = `${subject} deleted with an open data loss`;
+    return { title, description, severity: 'high' };
+  }
+  const title = `The reported problems have ended for ${apps.length === 1 ? nameOf(apps[0]) : `${apps.length} apps`}`;
+  if (lost.length + restored.length === 0)
+    return { title, description, severity: 'low' };
+  return {
+    title: `${title}, ${lost.length > 0 ? 'but data was lost' : 'after a restore'}`,
+    description,
+    severity: 'normal',
+  };
 }

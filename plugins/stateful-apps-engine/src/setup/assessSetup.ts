@@ -7,6 +7,7 @@ import {
   SetupView,
 } from '../common';
 import { assessAccess } from './assessAccess';
+import { assessAlerts } from './assessAlerts';
 import { assessClock } from './assessClock';
 import { assessConsulApp } from './assessConsulApp';
 import { assessCredential, NO_PROBE_TOKEN } from './assessCredential';
@@ -42,6 +43,9 @@ export function assessSetup(facts: SetupFacts): SetupView {
       ? [check('access', 'User access', assessUserAccess(facts.access))]
       : []),
     ...(facts.unowned ? [check('owners', 'Owners', assessOwners(facts))] : []),
+    ...(facts.alerts
+      ? [check('alerts', 'Alerts', assessAlerts(facts.alerts))]
+      : []),
   ];
   const clusters = facts.clusters.map(cluster => ({
     name: cluster.name,

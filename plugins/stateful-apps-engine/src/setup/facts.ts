@@ -113,6 +113,7 @@ export interface SetupFacts {
   unowned?: Array<{ app: string; why?: string }> | 'unknown';
   /** The apps with an owner that the catalog lacks. */
   missingOwners?: Array<MissingOwners & { app: string }> | 'unknown';
+  alerts?: AlertFacts;
   configProblems: string[];
   /** Mistakes in settings that are used all the same. */
   configWarnings?: string[];
@@ -129,4 +130,15 @@ export interface SetupFacts {
   };
   /** Absent if backups are disabled. */
   store?: { location: string; failure?: SetupFailure; warnings: string[] };
+}
+
+/** What decides whether alerts arrive. @internal */
+export interface AlertFacts {
+  isEnabled: boolean;
+  /** Backstage's notifications plugin. Absent if it was not queried. */
+  plugin?: 'present' | 'missing' | 'silent';
+  /** Why an alert awaits a retry. */
+  failure?: string;
+  /** Set if `statefulApps.access.adminGroups` reach no user. */
+  hasEmptyAdmins?: boolean;
 }

@@ -41,6 +41,7 @@ import {
   ProtectionState,
   RepairsView,
   ServerViewsView,
+  SetupCheck,
   SetupView,
   TimelineView,
   TrendRange,
@@ -172,6 +173,9 @@ export interface StatefulAppsApi {
 
   /** Tests the installation now. If an implementation omits this, the fleet page does not link to the setup check. */
   checkSetup?(options?: RequestOptions): Promise<SetupView>;
+
+  /** Sends a test alert to the user. If an implementation omits this, the setup page does not offer one. */
+  sendTestAlert?(options?: RequestOptions): Promise<SetupCheck>;
 
   /** A cluster's nodes with their replicas. If an implementation omits this or `getClusterForecast`, the fleet page has no Nodes view. */
   listNodes?(cluster: string, options?: RequestOptions): Promise<NodesView>;

@@ -32,6 +32,7 @@ import {
   RepairRun,
   RepairsView,
   ServerViewsView,
+  SetupCheck,
   SetupView,
   stringifyAppRef,
   TimelineView,
@@ -378,6 +379,11 @@ export class StatefulAppsClient implements StatefulAppsApi {
   /** {@inheritDoc StatefulAppsApi.checkSetup} */
   async checkSetup(options?: RequestOptions): Promise<SetupView> {
     return this.#json('POST /setup/check', {}, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.sendTestAlert} */
+  async sendTestAlert(options?: RequestOptions): Promise<SetupCheck> {
+    return this.#json('POST /setup/test-alert', {}, options);
   }
 
   #json<R extends ApiRouteOf<'application/json'>>(

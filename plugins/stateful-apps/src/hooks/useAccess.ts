@@ -10,7 +10,7 @@ import { statefulAppsApiRef } from '../api';
 
 interface Access extends Pick<
   AccessView,
-  'ownersFrom' | 'isCreator' | 'whyUnowned' | 'missingOwners'
+  'ownersFrom' | 'isCreator' | 'whyUnowned' | 'missingOwners' | 'alertsProblem'
 > {
   isLoading: boolean;
   isKnown: boolean;
@@ -32,6 +32,7 @@ export function useAccess(ref?: AppRef): Access {
     isCreator: value?.isCreator,
     whyUnowned: value?.whyUnowned,
     missingOwners: value?.missingOwners,
+    alertsProblem: value?.alertsProblem,
     isKnown: value !== undefined,
     isDenied: ({ name }) => value?.permissions.includes(name) === false,
   };

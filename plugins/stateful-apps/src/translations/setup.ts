@@ -5,6 +5,8 @@ export const setupMessages = {
   title: 'Setup check',
   running: 'Running the setup check. This can take up to a minute.',
   again: 'Run again',
+  testAlert: 'Send a test alert',
+  testAlertError: 'The test alert was not sent',
   unsupported: 'This implementation of the API has no setup check.',
   error: 'The setup check could not run',
   notAllowed: 'You do not have permission to run the setup check',

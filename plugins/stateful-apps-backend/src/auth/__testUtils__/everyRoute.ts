@@ -127,6 +127,12 @@ const APPS: RouteCase[] = [
     needs: ['setup.check', 'app.read'],
     event: ['setup-check', 'medium', { initiator }],
   },
+  {
+    route: 'POST /setup/test-alert',
+    needs: ['setup.check', 'app.read'],
+    usersOnly,
+    event: ['setup-test-alert', 'low', { initiator }],
+  },
 ];
 
 const CREATION: RouteCase[] = [

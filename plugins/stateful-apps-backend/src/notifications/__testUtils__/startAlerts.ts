@@ -11,6 +11,7 @@ export async function startAlerts(
     logger: mockServices.logger.mock(),
     reportOf: () => undefined,
     wasTurnedOff: async () => false,
+    listedBy: async ({ view }: any) => view.entityRefs,
     ...options,
   });
   prepare(alerts);

@@ -1652,6 +1652,23 @@ paths:
           $ref: "#/components/responses/Error"
         "403":
           $ref: "#/components/responses/Error"
+  /setup/test-alert:
+    post:
+      operationId: SendTestAlert
+      summary: Sends a test alert to the caller
+      description: For users only. Requires the permissions of the setup check. A
+        failure is reported in the result, not as an error response.
+      responses:
+        "200":
+          description: Whether Backstage accepted the alert
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SetupCheck"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
   /create/options:
     get:
       operationId: GetCreateOptions
@@ -2741,6 +2758,15 @@ components:
         deletedAt:
           description: When the backend first found it missing, ISO 8601.
           $ref: "#/components/schemas/Instant"
+        owners:
+          description: Its last owners, as entity references. A new app needs one of them
+            to restore its copies. Omitted if empty.
+          type: array
+          items:
+            type: string
+        schedule:
+          description: The last value of its annotation `stateful-apps.io/backup-schedule`.
+          type: string
       required:
         - backups
         - claims
@@ -5636,7 +5662,8 @@ components:
           items:
             type: string
         changes:
-          description: "For `update`: the objects that change, with their diffs."
+          description: "For `update` and `roll-back`: the objects that change, with their
+            diffs."
           type: array
           items:
             $ref: "#/components/schemas/ObjectChange"
@@ -6078,6 +6105,10 @@ components:
           description: Whether cancellation was requested. It takes effect before the next
             step.
           type: boolean
+        isTaskCancelled:
+          description: Set if its scaffolder task was cancelled. The scaffolder does not
+            report by whom.
+          type: boolean
         safetyBackup:
           description: ID of the backup that a restore took first. To undo the restore,
             repeat its request with this backup.
@@ -6201,7 +6232,8 @@ components:
           items:
             type: string
         changes:
-          description: "For `update`: the objects that change, with their diffs."
+          description: "For `update` and `roll-back`: the objects that change, with their
+            diffs."
           type: array
           items:
             $ref: "#/components/schemas/ObjectChange"
@@ -8442,6 +8474,10 @@ components:
           description: Absent if each of the app's owners reaches a user, or the catalog
             does not respond.
           $ref: "#/components/schemas/MissingOwners"
+        alertsProblem:
+          description: "Without an app: why alerts are not delivered. Absent if no cause
+            is known."
+          type: string
       required:
         - permissions
       additionalProperties: false

@@ -354,6 +354,11 @@ export interface paths {
         };
         post: operations["CheckSetup"];
     };
+    "/setup/test-alert": {
+        parameters: {
+        };
+        post: operations["SendTestAlert"];
+    };
     "/create/options": {
         parameters: {
         };
@@ -563,6 +568,8 @@ export interface components {
             unknown: ("claims" | "volumes" | "secrets" | "pods" | "snapshots" | "snapshotContents" | "remoteSnapshots" | "backups")[];
             ref: components["schemas"]["AppRef"];
             deletedAt: components["schemas"]["Instant"];
+            owners?: string[];
+            schedule?: string;
         };
         AppRef: {
             cluster: string;
@@ -1377,6 +1384,7 @@ export interface components {
             approvedAt: components["schemas"]["Instant"];
             endedAt?: components["schemas"]["Instant"];
             isCancelled: boolean;
+            isTaskCancelled?: boolean;
             safetyBackup?: string;
             isSafetyBackupFailed?: boolean;
             isBackupRefused?: boolean;
@@ -1938,6 +1946,7 @@ export interface components {
             isCreator?: boolean;
             whyUnowned?: string;
             missingOwners?: components["schemas"]["MissingOwners"];
+            alertsProblem?: string;
         };
         MissingOwners: {
             owners: {
@@ -3280,6 +3289,22 @@ export interface operations {
                 };
                 content: {
                     "application/json": Conforming<model.SetupView, components["schemas"]["SetupView"]>;
+                };
+            };
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+        };
+    };
+    SendTestAlert: {
+        parameters: {
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.SetupCheck, components["schemas"]["SetupCheck"]>;
                 };
             };
             401: components["responses"]["Error"];

@@ -35,7 +35,9 @@ export function restoreLabel(mark: RestoreMark): Record<string, string> {
   return { [SNAPSHOT_KEYS.restore]: value.filter(Boolean).join('.') };
 }
 
-export function restoreMarkOf({ labels }: ClaimFacts): RestoreMark | undefined {
+export function restoreMarkOf({
+  labels,
+}: Pick<ClaimFacts, 'labels'>): RestoreMark | undefined {
   const [, sequence, dataAt, all, undo, emptied] =
     MARK.exec(labels[SNAPSHOT_KEYS.restore] ?? '') ?? [];
   if (!sequence) return undefined;

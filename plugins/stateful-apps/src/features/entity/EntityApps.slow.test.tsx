@@ -1,5 +1,7 @@
 import { fireEvent, screen } from '@testing-library/react';
+import { http, HttpResponse } from 'msw';
 import { useState } from 'react';
+import { Route, Routes } from 'react-router-dom';
 import { appList } from '../../__testUtils__/appList';
 import { consulEntity } from '../../__testUtils__/entity';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
@@ -34,6 +36,11 @@ describe('EntityApps', () => {
 
   it('opens no other app if the linked one is not listed', async () => {
     follow('staging/course/store');
+    server.use(
+      http.get('*/apps/staging/*', () =>
+        HttpResponse.json({}, { status: 404 }),
+      ),
+    );
     expect(
       await screen.findByRole('link', { name: 'Open that app.' }),
     ).toHaveAttribute(
@@ -41,6 +48,22 @@ describe('EntityApps', () => {
       '/stateful-apps/staging/course/store?app=staging/course/store',
     );
     expect(screen.queryByRole('article')).toBeNull();
+  });
+
+  it("opens the app's own page if the entity lists only another", async () => {
+    const [listed, linked] = [namedApp('queue'), namedApp('store')];
+    const backend = new FakeBackend([listed, linked]);
+    backend.list = appList([listed]);
+    server.use(...backend.handlers);
+    const { id } = appList([linked]).items[0];
+    renderWithBackend(
+      <Routes>
+        <Route path="/" element={<EntityStateful />} />
+        <Route path={`/stateful-apps/${id}`} element={<p>Own page</p>} />
+      </Routes>,
+      { entity: consulEntity, path: `/?app=${id}` },
+    );
+    expect(await screen.findByText('Own page')).toBeInTheDocument();
   });
 
   it('keeps the selection when another app gets worse', async () => {

@@ -6,9 +6,11 @@ import Skeleton from '@material-ui/lab/Skeleton';
 import { useState } from 'react';
 import { Button } from '../../components/Button';
 import { FleetViews } from '../../components/FleetViews';
+import { ListProblems } from '../../components/ListProblems';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
 import { OUTDATED, useIsOutdated } from '../../components/useIsOutdated';
+import { useAccess } from '../../hooks/useAccess';
 import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
@@ -93,6 +95,7 @@ function suggestsSetupProblem(data: FleetData, isFiltered: boolean): boolean {
 /** All stateful apps that the user may see, worst first. */
 export function Fleet() {
   const t = useText();
+  const { alertsProblem } = useAccess();
   const [filters, setFilters, unknown] = useFleetFilters();
   const { state, sortAgain, showMore } = useFleet(filters);
   const { sort, order, ...restrictions } = filters;
@@ -161,6 +164,7 @@ export function Fleet() {
           }
         />
       )}
+      <ListProblems problems={alertsProblem ? [alertsProblem] : []} />
       {isSetupInDoubt && <SetupLink isProminent />}
       {state.status === 'connecting' && !shown && (
         <FleetSkeleton label={t('fleet.loading')} />

@@ -94,6 +94,38 @@ describe('the setup check', () => {
     expect(screen.queryAllByRole('note')).toHaveLength(notes);
   });
 
+  it('sends a test alert, and shows why it failed', async () => {
+    const alerts = {
+      id: 'alerts',
+      title: 'Alerts',
+      status: 'passed',
+      message: 'Up.',
+    };
+    show(
+      '/stateful-apps/setup',
+      new FakeBackend([]),
+      HttpResponse.json({ ...FAILING, checks: [alerts] }),
+    );
+    server.use(
+      http.post('*/setup/test-alert', () =>
+        HttpResponse.json({ ...alerts, status: 'failed', message: 'Refused.' }),
+      ),
+    );
+    await userEvent.click(await screen.findByText('Send a test alert'));
+    expect(await screen.findByText('Refused.')).toBeInTheDocument();
+    expect(screen.getByText('The test alert was not sent')).toBeInTheDocument();
+  });
+
+  it('is not needed to learn that alerts are not delivered', async () => {
+    const alertsProblem = 'Nobody is alerted.';
+    const { handlers } = new FakeBackend([consulView(3)]);
+    const access = http.get('*/access', () =>
+      HttpResponse.json({ permissions: [], alertsProblem }),
+    );
+    show('/stateful-apps', { handlers: [access, ...handlers] });
+    expect(await screen.findByText(alertsProblem)).toBeInTheDocument();
+  });
+
   it('drops the earlier result when a new run is refused', async () => {
     const error = {
       name: 'NotAllowedError',

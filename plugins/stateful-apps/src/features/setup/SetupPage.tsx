@@ -18,6 +18,7 @@ import { visibleText } from '../../model/text';
 import { OpenManual } from '../manual/ReasonLink';
 import { CheckTable } from './CheckTable';
 import { SETUP_TONES, tallyText } from './model';
+import { TestAlert } from './TestAlert';
 
 function Summary({ view }: { view: SetupView }) {
   const t = useText();
@@ -82,6 +83,7 @@ export function SetupPage() {
         {view && <Summary view={view} />}
       </div>
       {view && <CheckTable checks={view.checks} />}
+      {view?.checks.some(it => it.id === 'alerts') && <TestAlert />}
       {view?.clusters.map(({ name, checks }) => (
         <CheckTable key={name} cluster={name} checks={checks} />
       ))}
