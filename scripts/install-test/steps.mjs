@@ -15,6 +15,7 @@ import { testDynamic } from './dynamic.mjs';
 import { testTwoTeams } from './twoTeams.mjs';
 
 const COMMON = '@stateful-apps/backstage-plugin-common';
+const NOTIFICATIONS = '@backstage/plugin-notifications-backend';
 const EDITED = 'templates/consul-cluster/template.yaml';
 const UNEDITED = 'templates/repair-consul-cluster/template.yaml';
 
@@ -53,11 +54,11 @@ function findDuplicates(before, after) {
     .map(([name, versions]) => `${name} ${versions.join(', ')}`);
 }
 
-/** Starts the backend, and asserts the status of each of the guest's requests. */
+/** Starts the backend, and asserts the status of each of the guest's requests. `bodies` has patterns for some. */
 async function expectAsGuest(
   backstage,
   folder,
-  { configFiles = [], statuses },
+  { configFiles = [], statuses, bodies = {} },
 ) {
   const port = await freePort();
   const url = `http://localhost:${port}`;
@@ -74,9 +75,36 @@ async function expectAsGuest(
         method,
         headers: { authorization: `Bearer ${token}` },
       });
-      assert.equal(response.status, status, await response.text());
+      const body = await response.text();
+      assert.equal(response.status, status, body);
+      assert.match(body, bodies[request] ?? /^/);
     }
   });
+}
+
+/** Starts without config and without the notifications plugin, and then lets the installer add that plugin. */
+async function startBare(backstage, folder) {
+  const index = 'packages/backend/src/index.ts';
+  // The package stays a dependency, so Yarn has nothing to do.
+  const install = (...flags) =>
+    backstage.run(
+      backstage.node,
+      'dist-packages/install.mjs',
+      '--yes',
+      '--skip-install',
+      ...flags,
+    );
+  backstage.edit(index, text => text.replace(addStatement(NOTIFICATIONS), ''));
+  try {
+    assert.match(await install(), /again with --notifications/);
+    await expectAsGuest(backstage, folder, {
+      statuses: { 'GET /apps': 200, 'GET /access': 200 },
+      bodies: { 'GET /access': /has no notifications plugin/ },
+    });
+  } finally {
+    await install('--notifications');
+  }
+  assert.match(backstage.read(index), addStatement(NOTIFICATIONS));
 }
 
 /** Registers the exported policy, and uses the config that `connect` prints. */
@@ -111,7 +139,12 @@ async function startConnected(backstage, folder) {
   try {
     await expectAsGuest(backstage, folder, {
       configFiles: [file],
-      statuses: { 'GET /apps': 200, 'POST /setup/check': 403 },
+      statuses: {
+        'GET /apps': 200,
+        'GET /access': 200,
+        'POST /setup/check': 403,
+      },
+      bodies: { 'GET /access': /^(?!.*alertsProblem)/ },
     });
   } finally {
     backstage.edit(index, () => original);
@@ -218,9 +251,7 @@ export function installSteps(folder, { newest, node } = {}) {
       );
       assert.deepEqual(fromRegistry, []);
     }),
-    check('no-config', 'from-git', () =>
-      expectAsGuest(backstage, folder, { statuses: { 'GET /apps': 200 } }),
-    ),
+    check('no-config', 'from-git', () => startBare(backstage, folder)),
     check('connected', 'from-git', () => startConnected(backstage, folder)),
     check('two-teams', 'from-git', () => testTwoTeams(backstage, folder)),
     inBrowser('new-frontend', 'from-git', 'newFrontend', 'tab.test'),

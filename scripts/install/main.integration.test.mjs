@@ -366,3 +366,23 @@ test('translates the forms of Git URLs', () => {
   }
   assert.throws(() => parseGitUrl('a.git#--orphan'), /not valid/);
 });
+
+test('offers the notifications plugin, and adds it on request', t => {
+  const index = 'packages/backend/src/index.ts';
+  const { repo, install } = setUp(t, {
+    [index]: INDEX.replace(/.*notifications/, '// $&'),
+  });
+  const loads = /^backend\.add\(.*plugin-notifications-backend/m;
+  assert.match(install().stdout, /nobody is alerted.*--notifications/);
+  assert.doesNotMatch(repo.read(index), loads);
+
+  const { stdout } = install(['--yes', '--notifications']);
+  assert.match(stdout, /notifications page/);
+  assert.match(repo.read(index), loads);
+  for (const folder of ['backend', 'app'])
+    assert.match(
+      repo.read(`packages/${folder}/package.json`),
+      /"@backstage\/plugin-notifications(-backend)?": "\^/,
+    );
+  assert.doesNotMatch(install().stdout, /notifications/);
+});

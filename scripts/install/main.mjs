@@ -15,6 +15,7 @@ the current directory. Shows the changes first, and asks for confirmation.
   <git-url>       build the packages from this repository, in a temporary clone
   --etcd          also add the module for etcd's member health
   --nats          also add the module for NATS JetStream's member health
+  --notifications also add Backstage's notifications plugin, which delivers alerts
   --yes, -y       do not ask for confirmation
   --dry-run       show the changes and exit
   --skip-install  change the files, but do not run "yarn install"
@@ -36,6 +37,7 @@ function readArguments(args) {
       options: {
         etcd: { type: 'boolean' },
         nats: { type: 'boolean' },
+        notifications: { type: 'boolean' },
         yes: { type: 'boolean', short: 'y' },
         'dry-run': { type: 'boolean' },
         'skip-install': { type: 'boolean' },

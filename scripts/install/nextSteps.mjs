@@ -25,6 +25,12 @@ export const OLD_FRONTEND = `Your app uses the old frontend system, so add the p
 
 For the sidebar, the card and the form fields that the templates require, see docs/install.md#old-frontend-system.`;
 
+export const NOTIFICATIONS_OFFER =
+  "Warning: nobody is alerted, not even of lost data, because your backend lacks Backstage's notifications plugin. To add it, run this installer again with --notifications.";
+
+export const NOTIFICATIONS_PAGE =
+  'Users read their alerts on the notifications page. Add that page and its sidebar item to your app, unless it has them: https://backstage.io/docs/notifications/.';
+
 /** The step that offers each member health module, by its flag. */
 export const MODULE_OFFERS = {
   etcd: 'Optional: if you run etcd, run this installer again with --etcd. That module shows its members and alarms, and refuses operations that lose its quorum; see docs/member-health.md.',

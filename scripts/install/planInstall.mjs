@@ -12,6 +12,8 @@ import {
   LAYOUT,
   MODULE_OFFERS,
   NEW_FRONTEND,
+  NOTIFICATIONS_OFFER,
+  NOTIFICATIONS_PAGE,
   OLD_FRONTEND,
 } from './nextSteps.mjs';
 import { Plan } from './Plan.mjs';
@@ -30,6 +32,8 @@ const BACKEND = [
 /** Exports the optional permission policy, and the rules for a company's own. */
 const NODE_LIBRARY = `${FRONTEND}-node`;
 const KUBERNETES = '@backstage/plugin-kubernetes-backend';
+const NOTIFICATIONS = '@backstage/plugin-notifications';
+const NOTIFICATIONS_BACKEND = `${NOTIFICATIONS}-backend`;
 
 /** `dependencies` entries. `resolutions` maps each to its tarball. */
 function versionsOf(release, names) {
@@ -89,7 +93,7 @@ function findUnloaded(plan, { root, backend, workspaces }, packages) {
       }
       return false;
     }
-    if (name !== KUBERNETES && mentions(source, name)) {
+    if (name.startsWith(FRONTEND) && mentions(source, name)) {
       plan.manualSteps.push(
         `${name} is commented out in ${backend.folder}/src. Uncomment it to enable it.`,
       );
@@ -107,6 +111,25 @@ const addCommand = versions =>
     .map(entry => entry.join('@'))
     .join(' ')}`;
 
+/** The `dependencies` entry of one of Backstage's packages. A workspace keeps the range that it has. */
+function entryOf({ manifest }, name, range) {
+  const ranges = manifest.dependencies ?? {};
+  const usesYarnPlugin = Object.values(ranges).includes('backstage:^');
+  return { [name]: ranges[name] ?? (usesYarnPlugin ? 'backstage:^' : range) };
+}
+
+/** Whether any backend loads the notifications plugin. It need not be the one that gets ours. */
+function hasNotifications({ root, workspaces }) {
+  return workspaces
+    .filter(({ role }) => role === 'backend')
+    .some(backend => {
+      const code = withoutComments(readSources(root, [backend]));
+      return /\bdiscoveryFeatureLoader\b/.test(code)
+        ? backend.manifest.dependencies?.[NOTIFICATIONS_BACKEND]
+        : mentions(code, NOTIFICATIONS_BACKEND);
+    });
+}
+
 function planBackend(plan, repository, release, options) {
   const packages = [...BACKEND];
   // Member health makes prechecks stricter, so it is opt-in. An upgrade keeps it.
@@ -117,19 +140,25 @@ function planBackend(plan, repository, release, options) {
     else plan.offers.push(offer);
   }
   const versions = versionsOf(release, [...packages, NODE_LIBRARY]);
+  const isAlerting = hasNotifications(repository);
+  const addsNotifications = options.notifications && !isAlerting;
+  if (addsNotifications) packages.push(NOTIFICATIONS_BACKEND);
+  else if (!isAlerting) plan.manualSteps.push(NOTIFICATIONS_OFFER);
   if (!repository.backend) {
+    if (addsNotifications)
+      versions[NOTIFICATIONS_BACKEND] = release.notifications.backend;
     plan.manualSteps.push(
       `No single backend package was found. In the one that runs the Kubernetes plugin, add the packages and load them:\n\n${addCommand(versions)}\n\n${addLines(packages)}`,
     );
     return;
   }
-  const { folder, manifest } = repository.backend;
-  const ranges = manifest.dependencies ?? {};
-  const usesYarnPlugin = Object.values(ranges).includes('backstage:^');
-  const kubernetes = usesYarnPlugin ? 'backstage:^' : release.kubernetesBackend;
+  const { backend } = repository;
+  const { folder } = backend;
   plan.edit(`${folder}/package.json`, text =>
     setEntries(text, 'dependencies', {
-      [KUBERNETES]: ranges[KUBERNETES] ?? kubernetes,
+      ...entryOf(backend, KUBERNETES, release.kubernetesBackend),
+      ...(addsNotifications &&
+        entryOf(backend, NOTIFICATIONS_BACKEND, release.notifications.backend)),
       ...versions,
     }),
   );
@@ -154,8 +183,19 @@ function planDockerfiles(plan, { root, backend }) {
   }
 }
 
-function planFrontend(plan, { root, app }, release) {
+function planFrontend(plan, { root, app }, release, options) {
   const versions = versionsOf(release, [FRONTEND]);
+  if (options.notifications && !app?.manifest.dependencies?.[NOTIFICATIONS]) {
+    Object.assign(
+      versions,
+      entryOf(
+        app ?? { manifest: {} },
+        NOTIFICATIONS,
+        release.notifications.app,
+      ),
+    );
+    plan.manualSteps.push(NOTIFICATIONS_PAGE);
+  }
   if (!app) {
     plan.manualSteps.push(
       `No single frontend package was found. Add the plugin to your app, then see docs/install.md#frontend:\n\n${addCommand(versions)}`,
@@ -187,7 +227,7 @@ export function planInstall(repository, source, options = {}) {
   const plan = new Plan(repository.root);
   planPackages(plan, source, release);
   planBackend(plan, repository, release, options);
-  planFrontend(plan, repository, release);
+  planFrontend(plan, repository, release, options);
   planDockerfiles(plan, repository);
   planTemplates(plan, source);
   return plan;

@@ -27,6 +27,8 @@ export function addInstaller(target, packages) {
   }
   bundleConnect(join(target, 'connect'));
   const { devDependencies } = readJson(join(root, 'package.json'));
+  const rangesOf = folder =>
+    readJson(join(root, 'packages', folder, 'package.json')).dependencies;
   const release = {
     packages: packages.map(({ manifest, file }) => ({
       name: manifest.name,
@@ -35,6 +37,10 @@ export function addInstaller(target, packages) {
       dependencies: manifest.dependencies,
     })),
     kubernetesBackend: devDependencies['@backstage/plugin-kubernetes-backend'],
+    notifications: {
+      backend: rangesOf('backend')['@backstage/plugin-notifications-backend'],
+      app: rangesOf('app')['@backstage/plugin-notifications'],
+    },
     files: [...listFiles(target), 'release.json'],
   };
   writeFileSync(

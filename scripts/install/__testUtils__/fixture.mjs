@@ -19,6 +19,7 @@ export const INDEX = `import { createBackend } from '@backstage/backend-defaults
 
 const backend = createBackend();
 
+backend.add(import('@backstage/plugin-notifications-backend'));
 backend.add(import('@backstage/plugin-kubernetes-backend'));
 
 backend.start();
