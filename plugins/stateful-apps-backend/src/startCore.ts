@@ -14,7 +14,9 @@ import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { readSettings } from './readSettings';
 import { loadHistory } from './records/loadHistory';
 import { AppStore } from './status/AppStore';
+import { pruneSuperseded } from './records/pruneSuperseded';
 import { RemoteSnapshots } from './status/RemoteSnapshots';
+import { SnapshotRecordPruner } from './status/SnapshotRecordPruner';
 import { startAssessing } from './status/startAssessing';
 import {
   readVeleroNamespaces,
@@ -82,6 +84,10 @@ export async function startCore(
   );
   teardown.add(remoteSnapshots.start());
   const snapshotOwners = new SnapshotOwners({ ...parts, remoteSnapshots });
+  const pruner = new SnapshotRecordPruner(parts);
+  const stopped = new AbortController();
+  teardown.add(() => stopped.abort());
+  void pruner.poll(stopped.signal);
   const state = startAssessing({
     ...parts,
     ...runStatus,
@@ -103,6 +109,8 @@ export async function startCore(
     timelines,
     table,
     veleroSnapshots,
+    pruner,
+    { prune: (before: string) => pruneSuperseded(parts.knex, before) },
   ];
   return { core, runStatus, statuses, recorder, metrics, memories };
 }

@@ -67,6 +67,17 @@ it('pages through all runs, also of deleted apps', async () => {
   expect(await pages(() => true, { limit: 4, cluster: 'c' })).toEqual([[]]);
 });
 
+it('reads no further runs of the apps that an owner cannot read', async () => {
+  const read = [];
+  const listen = (rows, { sql }) =>
+    sql.includes('set_uid') && read.push(...rows);
+  database.knex.on('query-response', listen);
+  const found = await pages(it => it.owners.includes('mine'), { limit: 2 });
+  database.knex.off('query-response', listen);
+  expect(found).toEqual([['mine-8', 'mine-1']]);
+  expect(read.filter(it => it.name === 'other')).toHaveLength(1);
+});
+
 it('shows an owner no run of a deleted app or of a predecessor', async () => {
   expect(
     await pages(({ owners }) => owners.some(it => it !== 'other'), {

@@ -1,4 +1,4 @@
-import { ActivityView } from '@stateful-apps/backstage-plugin-common';
+import { ActivityView, AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
   titleOfRun,
@@ -15,6 +15,10 @@ import { AppStore } from '../status/AppStore';
 
 /** How many runs are read at once for a caller who may read only some. */
 const BATCH = 2_000;
+/** A query names at most this many apps. With more, the newest runs soon fill a page. */
+const MAX_APPS = 300;
+
+const APP_KEY = ['cluster', 'namespace', 'name'];
 
 type Matcher = (app: AppResource) => boolean;
 type Position = [approvedAt: string, id: string];
@@ -94,10 +98,16 @@ export class ActivityService {
       ? decodeCursor(z.tuple([z.string(), z.string()]), cursor)
       : undefined;
     const found: Key[] = [];
+    let apps: AppRef[] | undefined;
     for (let size = limit + 1; found.length <= limit; size = BATCH) {
       const query = this.#newestFirst()
         .where(cluster ? { cluster } : {})
         .limit(size);
+      if (apps && apps.length <= MAX_APPS)
+        query.whereIn(
+          APP_KEY,
+          apps.map(it => [it.cluster, it.namespace, it.name]),
+        );
       if (before) query.whereRaw('(approved_at, id) < (?, ?)', before);
       const keys: Key[] = await query.select(
         'id',
@@ -122,8 +132,22 @@ export class ActivityService {
       );
       if (keys.length < size) break;
       before = [keys[size - 1].approved_at, keys[size - 1].id];
+      if (found.length <= limit) apps ??= await this.#readableApps(mayRead);
+      if (apps?.length === 0) break;
     }
     return found;
+  }
+
+  /** The apps with a run that the caller may be able to read, so that an owner of few does not read all runs. */
+  async #readableApps(mayRead: Matcher): Promise<AppRef[]> {
+    const { knex, owners, store } = this.options;
+    const refs: AppRef[] = await knex('repairs').distinct(APP_KEY);
+    await owners.load(refs.map(ref => store.get(ref)));
+    return refs.filter(
+      ref =>
+        mayRead({ ref, owners: owners.of(store.get(ref)) }) ||
+        mayRead({ ref, owners: [] }),
+    );
   }
 
   #newestFirst() {

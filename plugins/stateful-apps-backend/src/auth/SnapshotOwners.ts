@@ -24,6 +24,7 @@ import { AppOwners, OwnedApp } from './owners';
 import {
   HANDLE_PREFIX,
   handleKey,
+  readByKeys,
   recordKey,
   recordOfContent,
   SNAPSHOT_TABLE as TABLE,
@@ -58,8 +59,8 @@ interface Tracked {
  * Records who owned an app when its snapshots appeared, so that the same owners
  * can use them after the app is recreated. Annotations would not do: anyone who
  * can write to the namespace could forge them. The handles of retained contents
- * are recorded too, and permanently, because they outlive every object. So are
- * those of `remote` snapshots, until `RemoteSnapshots` finds them deleted.
+ * and of `remote` snapshots are recorded too, because they outlive every object.
+ * They stay until the snapshot is known to be deleted from the storage.
  */
 export class SnapshotOwners implements InheritanceLookup {
   readonly #apps = new Map<string, Tracked>();
@@ -137,14 +138,11 @@ export class SnapshotOwners implements InheritanceLookup {
         !store.get('persistentvolumeclaims', uid);
       const inherits = own.length < objects.length + earlier.length;
       const knownBefore = tracked.remote?.length ?? 0;
-      this.#record(inputs, { own, keys, originals }, isGone)
+      this.#record(inputs, { own, keys, originals, inherits }, isGone)
         .then(
           ({ recorded, remote }) => {
             this.#outage.succeeded();
-            // Handles accumulate, and only an app that inherits reads them.
-            tracked.owners = new Map(
-              [...recorded].filter(([key]) => inherits || uids.has(key)),
-            );
+            tracked.owners = recorded;
             tracked.remote = remote.filter(it =>
               isOfEarlierApp(statefulSet, it.content),
             );
@@ -196,20 +194,26 @@ export class SnapshotOwners implements InheritanceLookup {
     this.#apps.delete(stringifyAppRef(ref));
   }
 
-  /** The records of a cluster or of one namespace, by their `recordKey`. */
+  /** The records with these keys, which `recordKey` and `contentKeys` give. */
   async recordsIn(
-    cluster: string,
-    namespace?: string,
+    { cluster, namespace }: { cluster: string; namespace?: string },
+    keys: readonly string[],
   ): Promise<Map<string, OwnerRecord>> {
-    const rows = await this.options
-      .knex<Row>(TABLE)
-      .select('uid', 'name', 'owners')
-      .where({ cluster, ...(namespace && { namespace }) });
+    const rows = await readByKeys(
+      this.options
+        .knex<Row>(TABLE)
+        .select('uid', 'namespace', 'name', 'owners')
+        .where({ cluster }),
+      keys,
+    );
+    // In the query, the namespace would make SQLite prefer the primary key, and read all its rows.
     return new Map(
-      rows.map(({ uid, name, owners }) => [
-        uid,
-        { name, owners: JSON.parse(owners) },
-      ]),
+      rows
+        .filter(it => it.namespace === (namespace ?? it.namespace))
+        .map(({ uid, name, owners }) => [
+          uid,
+          { name, owners: JSON.parse(owners) },
+        ]),
     );
   }
 
@@ -223,13 +227,14 @@ export class SnapshotOwners implements InheritanceLookup {
     });
   }
 
-  /** Records the app's objects, and returns all its records. */
+  /** Records the app's objects, and returns the records that it needs. */
   async #record(
     inputs: AppInputs,
     objects: {
       own: string[];
       keys: string[];
       originals: SnapshotContentFacts[];
+      inherits: boolean;
     },
     isGone: (uid: string) => boolean,
   ): Promise<{ recorded: Map<string, string[]>; remote: RemoteSnapshot[] }> {
@@ -243,7 +248,18 @@ export class SnapshotOwners implements InheritanceLookup {
     const imports = objects.keys.filter(it => it.startsWith(HANDLE_PREFIX));
     await this.#adopt(ref, imports);
     const app = { view: { ref, entityRefs }, statefulSet };
-    const recorded = await this.#sync(app, objects.own, lasting, isGone);
+    await this.#sync(app, objects.own, lasting, isGone);
+    // Handles accumulate, and only an app that inherits reads them.
+    const query = this.options
+      .knex<Row>(TABLE)
+      .select('uid', 'owners')
+      .where(appColumns(ref));
+    const rows = await (objects.inherits
+      ? query
+      : readByKeys(query, objects.keys));
+    const recorded = new Map<string, string[]>(
+      rows.map(it => [it.uid, JSON.parse(it.owners)]),
+    );
     await remoteSnapshots?.save(ref, found);
     return { recorded, remote: (await remoteSnapshots?.of(ref)) ?? [] };
   }
@@ -279,14 +295,15 @@ export class SnapshotOwners implements InheritanceLookup {
     own: string[],
     originals: SnapshotContentFacts[],
     isGone: (uid: string) => boolean,
-  ): Promise<Map<string, string[]>> {
+  ): Promise<void> {
     const { knex, clock } = this.options;
     const key = appColumns(app.view.ref);
     const rows = () => knex<Row>(TABLE).where(key);
     await this.options.owners.load([app]);
     const present = JSON.stringify(this.options.owners.of(app));
     const read = () => rows().select('uid', 'owners', 'recorded_at');
-    const known = new Map((await read()).map(it => [it.uid, it]));
+    const readUids = () => read().whereNot('uid', 'like', `${HANDLE_PREFIX}%`);
+    const known = new Map((await readUids()).map(it => [it.uid, it]));
     const record = async (uid: string, owners: string) => {
       const row = known.get(uid);
       if (!row)
@@ -300,16 +317,23 @@ export class SnapshotOwners implements InheritanceLookup {
     for (const uid of own) await record(uid, present);
     // The snapshot controller wrote the snapshot's UID into the content that it created for it.
     const recorded = new Map(
-      (originals.length > 0 ? await read() : []).map(it => [it.uid, it.owners]),
+      (originals.length > 0 ? await readUids() : []).map(it => [
+        it.uid,
+        it.owners,
+      ]),
     );
-    for (const content of originals) {
-      const owners = recorded.get(content.snapshot.uid ?? '');
-      if (owners) await record(handleKey(content), owners);
-    }
+    const handles = new Map(
+      originals.flatMap(content => {
+        const owners = recorded.get(content.snapshot.uid ?? '');
+        return owners ? [[handleKey(content), owners] as const] : [];
+      }),
+    );
+    for (const row of await readByKeys(read(), [...handles.keys()]))
+      known.set(row.uid, row);
+    for (const [uid, owners] of handles) await record(uid, owners);
     for (const { uid, recorded_at: at } of known.values()) {
       if (isGone(uid) && clock.now() - Date.parse(at) > KEPT_MS)
         await rows().where({ uid }).delete();
     }
-    return new Map((await read()).map(it => [it.uid, JSON.parse(it.owners)]));
   }
 }

@@ -27,11 +27,12 @@ import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { matchesOwners } from '../auth/matchesOwners';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { RemoteSnapshots } from '../status/RemoteSnapshots';
-import { recordKey, wereOwners } from '../status/snapshotRecords';
+import { contentKeys, recordKey, wereOwners } from '../status/snapshotRecords';
 import { BackupRepository } from '../consulBackups/types';
 import { readKubeObject } from '../gateway/kubeObject';
 import { TimelineStore } from '../history/timeline/TimelineStore';
 import { Clock } from '../lib/clock';
+import { retainedIn } from '../watch/imports';
 import { FleetWatcher } from '../watch/types';
 import { KnownApp, KnownApps } from './KnownApps';
 import { RetainedRemains, retainedRemains } from './retainedRemains';
@@ -244,7 +245,7 @@ export class DeletedApps {
     missing: RemoteSnapshot[],
     credentials: BackstageCredentials | undefined,
   ): Promise<RetainedRemains[]> {
-    const { cluster, namespace, name } = app.ref;
+    const { namespace, name } = app.ref;
     const watcher = this.#watcherOf(app.ref);
     if (
       !watcher ||
@@ -255,7 +256,12 @@ export class DeletedApps {
     return retainedRemains(watcher.store, app.ref, {
       known: [app],
       missing,
-      records: await this.options.snapshotOwners.recordsIn(cluster, namespace),
+      records: await this.options.snapshotOwners.recordsIn(
+        app.ref,
+        [...retainedIn(watcher.store, namespace), ...missing].flatMap(
+          contentKeys,
+        ),
+      ),
       mayRead: await this.#reader(app, credentials),
     }).filter(it => it.ref.name === name);
   }
@@ -292,9 +298,10 @@ export class DeletedApps {
     const isOwn = ({ creationTimestamp = '' }: VolumeSnapshotFacts) =>
       Date.parse(creationTimestamp) >= Date.parse(last.createdAt ?? '');
     if (all.every(isOwn)) return all.map(it => it.name).sort();
-    const records = await snapshotOwners.recordsIn(ref.cluster, ref.namespace);
-    const mayRead = await this.#reader(app, credentials);
     const store = this.#watcherOf(ref)?.store;
+    const keys = store ? all.map(it => recordKey(store, it)) : [];
+    const records = await snapshotOwners.recordsIn(ref, keys);
+    const mayRead = await this.#reader(app, credentials);
     const ownersOf = (it: VolumeSnapshotFacts) =>
       (store && records.get(recordKey(store, it))?.owners) ?? [];
     return all

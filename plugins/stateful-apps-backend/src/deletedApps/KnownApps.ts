@@ -188,6 +188,11 @@ export class KnownApps {
   }
 
   async prune(before: string): Promise<void> {
+    const { knex } = this.options;
+    // Only a deletion ends the need for these. An app of an unlisted cluster can return.
+    await knex('recreations')
+      .whereIn(KEY, knex(TABLE).select(KEY).where('deleted_at', '<', before))
+      .delete();
     await this.options
       .knex(TABLE)
       .where('deleted_at', '<', before)

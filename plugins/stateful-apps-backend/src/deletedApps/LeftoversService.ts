@@ -15,10 +15,15 @@ import { describeDeletedSet } from '@stateful-apps/engine/status';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { AppOwners } from '../auth/owners';
 import { OwnerRecord, SnapshotOwners } from '../auth/SnapshotOwners';
-import { recordKey } from '../status/snapshotRecords';
+import { contentKeys, recordKey } from '../status/snapshotRecords';
 import { Clock } from '../lib/clock';
 import { CallOptions } from '../lib/http';
-import { findUnclaimed, UnclaimedGroup } from '../status/unclaimed';
+import {
+  findUnclaimed,
+  UnclaimedGroup,
+  unclaimedKeys,
+} from '../status/unclaimed';
+import { retainedIn } from '../watch/imports';
 import { listClaimUsers } from '../watch/listClaimUsers';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DeletedApps } from './DeletedApps';
@@ -72,15 +77,14 @@ export class LeftoversService {
     { credentials }: CallOptions,
     mayRead: Matcher,
   ): Promise<LeftoverClaimsView> {
-    const { fleet, snapshotOwners } = this.options;
+    const { fleet } = this.options;
     const view: LeftoverClaimsView = { items: [], problems: [] };
     const problems = new Set<string>();
     const namespaces = new Set<string>();
     for (const [cluster, { watcher }] of fleet.clusters()) {
       if (!watcher || cluster !== (filter.cluster ?? cluster)) continue;
       watcher.watchSnapshots();
-      const records = await snapshotOwners.recordsIn(cluster, filter.namespace);
-      const groups = await this.#groups(watcher, filter, records, mayRead);
+      const { groups, records } = await this.#groups(watcher, filter, mayRead);
       for (const group of groups) {
         const { namespace, name, retained = [] } = group;
         const ref = { cluster, namespace, name };
@@ -158,12 +162,10 @@ export class LeftoversService {
   async #groups(
     watcher: ClusterWatcher,
     filter: Filter,
-    records: ReadonlyMap<string, OwnerRecord>,
     mayRead: Matcher,
-  ): Promise<Group[]> {
+  ): Promise<{ groups: Group[]; records: ReadonlyMap<string, OwnerRecord> }> {
     const { store, cluster } = watcher;
-    const groups: Group[] = findUnclaimed(store, filter, records);
-    const { deleted } = this.options;
+    const { deleted, snapshotOwners } = this.options;
     const known = deleted?.readable() ?? [];
     const missing = (
       await Promise.all(
@@ -178,24 +180,30 @@ export class LeftoversService {
         .concat(missing.map(it => it.content))
         .map(it => it.snapshot.namespace),
     );
-    const found = [...namespaces]
-      .filter(
-        it => it === (filter.namespace ?? it) && watcher.knowsSnapshots(it),
-      )
-      .flatMap(namespace =>
-        retainedRemains(
-          store,
-          { cluster, namespace },
-          {
-            known,
-            records,
-            mayRead,
-            missing: missing.filter(
-              it => it.content.snapshot.namespace === namespace,
-            ),
-          },
-        ),
-      );
+    const checked = [...namespaces].filter(
+      it => it === (filter.namespace ?? it) && watcher.knowsSnapshots(it),
+    );
+    const records = await snapshotOwners.recordsIn({ ...filter, cluster }, [
+      ...unclaimedKeys(store, filter.namespace),
+      ...[...checked.flatMap(it => retainedIn(store, it)), ...missing].flatMap(
+        contentKeys,
+      ),
+    ]);
+    const groups: Group[] = findUnclaimed(store, filter, records);
+    const found = checked.flatMap(namespace =>
+      retainedRemains(
+        store,
+        { cluster, namespace },
+        {
+          known,
+          records,
+          mayRead,
+          missing: missing.filter(
+            it => it.content.snapshot.namespace === namespace,
+          ),
+        },
+      ),
+    );
     for (const { ref, snapshots: retained } of found) {
       const { namespace, name } = ref;
       if (
@@ -210,7 +218,7 @@ export class LeftoversService {
       else
         groups.push({ namespace, name, claims: [], snapshots: [], retained });
     }
-    return groups;
+    return { groups, records };
   }
 
   async #deleted(
@@ -244,7 +252,7 @@ export class LeftoversService {
     );
     // Forecasts work without the database. PVCs that only it gives an owner then count as hidden.
     const records = await snapshotOwners
-      .recordsIn(cluster)
+      .recordsIn({ cluster }, unclaimedKeys(watcher.store))
       .catch(() => undefined);
     const recorded = ({ uid }: { uid: string }) =>
       records?.get(uid)?.owners ?? [];

@@ -18,7 +18,12 @@ import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { appColumns } from '../lib/database/queries';
 import { FleetWatcher } from '../watch/types';
-import { handleKey, SNAPSHOT_TABLE, SnapshotRow } from './snapshotRecords';
+import {
+  handleKey,
+  readByKeys,
+  SNAPSHOT_TABLE,
+  SnapshotRow,
+} from './snapshotRecords';
 
 const SWEEP_MS = 60_000;
 /** Another backend replica can have recorded a content that this one's watch has not seen yet. */
@@ -93,7 +98,10 @@ export class RemoteSnapshots {
     if (snapshots.length === 0) return;
     const rows = () =>
       this.options.knex<SnapshotRow>(SNAPSHOT_TABLE).where(appColumns(ref));
-    const stored = new Map((await rows()).map(it => [it.uid, it.remote]));
+    const keys = snapshots.map(it => handleKey(it.content));
+    const stored = new Map(
+      (await readByKeys(rows(), keys)).map(it => [it.uid, it.remote]),
+    );
     for (const snapshot of snapshots) {
       const uid = handleKey(snapshot.content);
       const remote = JSON.stringify(snapshot);

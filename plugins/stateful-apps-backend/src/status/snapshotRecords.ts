@@ -4,11 +4,16 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { handleOf } from '@stateful-apps/engine/status';
+import { Knex } from 'knex';
+import chunk from 'lodash/chunk';
 import { createHash } from 'node:crypto';
 import { contentOf } from '../watch/imports';
 import { ClusterStore } from '../watch/types';
 
 export const SNAPSHOT_TABLE = 'snapshot_owners';
+
+/** SQLite allows about a thousand values per statement. */
+const KEYS_PER_QUERY = 500;
 
 export interface SnapshotRow extends AppRef {
   /** An object's UID, or a `handleKey`. */
@@ -38,14 +43,33 @@ export function recordKey(
   return content ? handleKey(content) : object.uid;
 }
 
+/** The rows of a query that have one of these keys. Handles accumulate, so no request reads them all. */
+export async function readByKeys(
+  query: Knex.QueryBuilder,
+  keys: readonly string[],
+): Promise<SnapshotRow[]> {
+  const rows: SnapshotRow[] = [];
+  for (const some of chunk([...new Set(keys)], KEYS_PER_QUERY))
+    rows.push(...(await query.clone().whereIn('uid', some)));
+  return rows;
+}
+
+/** The keys that `recordOfContent` looks up. */
+export function contentKeys({
+  content,
+}: {
+  content: SnapshotContentFacts;
+}): string[] {
+  return [handleKey(content), content.snapshot.uid ?? ''];
+}
+
 /** The record of a retained content. Until its handle is recorded, that of its deleted VolumeSnapshot applies. */
 export function recordOfContent<T>(
   records: ReadonlyMap<string, T>,
   content: SnapshotContentFacts,
 ): T | undefined {
-  return (
-    records.get(handleKey(content)) ?? records.get(content.snapshot.uid ?? '')
-  );
+  const [handle, uid] = contentKeys({ content });
+  return records.get(handle) ?? records.get(uid);
 }
 
 /** Whether all who own an app now also owned it then. */

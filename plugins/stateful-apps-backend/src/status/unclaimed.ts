@@ -15,6 +15,35 @@ export interface UnclaimedGroup {
   snapshots: VolumeSnapshotFacts[];
 }
 
+/** The PVCs and VolumeSnapshots that are named after no existing StatefulSet. */
+function unusedIn(store: ClusterStore, wanted?: string) {
+  const isWanted = ({ namespace }: { namespace?: string }) =>
+    (wanted ?? namespace) === namespace;
+  const claimed = new Set(
+    [...store.all('statefulsets')]
+      .filter(isWanted)
+      .flatMap(set => [
+        ...store.claimsNamedAfter(set),
+        ...store.snapshotsOf(set),
+      ]),
+  );
+  const isUnused = (it: ClaimFacts | VolumeSnapshotFacts) =>
+    isWanted(it) && !claimed.has(it) && !it.deletionTimestamp;
+  return {
+    claims: [...store.all('persistentvolumeclaims')].filter(isUnused),
+    snapshots: [...store.all('volumesnapshots')].filter(isUnused),
+  };
+}
+
+/** The keys of the records that `findUnclaimed` looks up. */
+export function unclaimedKeys(
+  store: ClusterStore,
+  namespace?: string,
+): string[] {
+  const { claims, snapshots } = unusedIn(store, namespace);
+  return [...claims, ...snapshots].map(it => recordKey(store, it));
+}
+
 /**
  * Groups them by StatefulSet. A pod that the watch leaves out may still mount the PVCs.
  *
@@ -25,24 +54,13 @@ export function findUnclaimed(
   filter: { namespace?: string; name?: string },
   records?: ReadonlyMap<string, { name: string }>,
 ): UnclaimedGroup[] {
-  const isWanted = ({ namespace }: { namespace?: string }) =>
-    (filter.namespace ?? namespace) === namespace;
-  const claimed = new Set(
-    [...store.all('statefulsets')]
-      .filter(isWanted)
-      .flatMap(set => [
-        ...store.claimsNamedAfter(set),
-        ...store.snapshotsOf(set),
-      ]),
-  );
+  const { claims, snapshots } = unusedIn(store, filter.namespace);
   const groups = new Map<string, UnclaimedGroup>();
   const groupOf = (
     object: ClaimFacts | VolumeSnapshotFacts,
     infer: () => string | undefined,
   ) => {
-    const { namespace = '', deletionTimestamp } = object;
-    if (!isWanted(object) || claimed.has(object) || deletionTimestamp)
-      return undefined;
+    const { namespace = '' } = object;
     const name = records?.get(recordKey(store, object))?.name ?? infer();
     if (
       !name ||
@@ -60,11 +78,11 @@ export function findUnclaimed(
     groups.set(key, group);
     return group;
   };
-  for (const claim of store.all('persistentvolumeclaims'))
+  for (const claim of claims)
     groupOf(claim, () => setNameOfClaim(claim, filter.name))?.claims.push(
       claim,
     );
-  for (const snapshot of store.all('volumesnapshots')) {
+  for (const snapshot of snapshots) {
     // A snapshot that failed is no copy of the data.
     if (snapshot.error && !snapshot.isReady) continue;
     const { claim: name = '', namespace, revision } = snapshot;

@@ -7,6 +7,7 @@ import {
   PodFacts,
   RESOURCE_NAMES,
   RESOURCES,
+  SnapshotContentFacts,
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -223,6 +224,10 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     return this.#snapshots.knowsContents(namespace);
   }
 
+  takeDestroyedContents(): SnapshotContentFacts[] {
+    return this.#snapshots.takeDestroyed();
+  }
+
   answeredAt(): string {
     return toInstant(this.#healthCheck.answeredAt);
   }
@@ -293,6 +298,7 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     const { cluster, onChange } = this.#options;
     const progressed = new Set<string>();
     this.tools?.observe(event);
+    this.#snapshots.note(event);
     this.#touch(applyEvent(this.#store, event, progressed));
     if (progressed.size > 0)
       onChange({ type: 'progress', cluster, touched: progressed });

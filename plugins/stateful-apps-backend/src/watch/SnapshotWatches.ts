@@ -1,13 +1,14 @@
 import {
   grantFix,
   namedClaims,
+  SnapshotContentFacts,
   SnapshotInputs,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { NO_SNAPSHOT_CRDS } from '@stateful-apps/engine/protection';
 import { withContent } from './imports';
 import { OptionalWatches, OptionalWatchOptions } from './OptionalWatches';
-import { ClusterStore, ReflectorState } from './types';
+import { StoreEvent, ClusterStore, ReflectorState } from './types';
 
 interface Options extends OptionalWatchOptions {
   cluster: string;
@@ -21,6 +22,7 @@ interface Options extends OptionalWatchOptions {
  */
 export class SnapshotWatches {
   readonly #watches: OptionalWatches;
+  readonly #destroyed: SnapshotContentFacts[] = [];
   #isStarted = false;
 
   constructor(private readonly options: Options) {
@@ -79,6 +81,18 @@ export class SnapshotWatches {
     if (snapshots?.state !== 'live') return false;
     const contents = this.#watches.stateOf('volumesnapshotcontents');
     return Boolean(contents?.isAbsent || contents?.state === 'live');
+  }
+
+  /** Call it before the store gets the event. A content that a list lacks does not count, because the cluster may be a new one. */
+  note(event: StoreEvent): void {
+    if (event.type !== 'delete' || event.resource !== 'volumesnapshotcontents')
+      return;
+    const content = this.options.store.get(event.resource, event.uid);
+    if (content?.handle && !content.isRetained) this.#destroyed.push(content);
+  }
+
+  takeDestroyed(): SnapshotContentFacts[] {
+    return this.#destroyed.splice(0);
   }
 
   /** Resolves once the watches have ended. */

@@ -202,6 +202,8 @@ export interface ClusterWatcher {
   knowsSnapshots(namespace: string): boolean;
   /** Whether the store also has their retained contents. Starts that watch. */
   knowsContents(namespace: string): boolean;
+  /** The contents that were seen deleted under the `deletionPolicy` Delete since the last call. */
+  takeDestroyedContents(): SnapshotContentFacts[];
   /** When the API server was last known to respond, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;

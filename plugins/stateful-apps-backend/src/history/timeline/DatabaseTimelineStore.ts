@@ -17,7 +17,6 @@ import {
   MAX_ENTRIES,
   TimelineDelta,
   TimelinePage,
-  TimelinePosition,
   TimelineStore,
 } from './TimelineStore';
 
@@ -93,9 +92,10 @@ export class DatabaseTimelineStore implements TimelineStore {
 
   async list(
     ref: AppRef,
-    { limit, before }: { limit: number; before?: TimelinePosition },
+    { limit, before, since }: Parameters<TimelineStore['list']>[1],
   ): Promise<TimelinePage> {
     const query = this.#knex<EntryRow>(ENTRIES).where(appColumns(ref));
+    if (since) query.andWhere('at', '>=', since);
     if (before) {
       const { at, id } = before;
       query.andWhere(older =>

@@ -55,7 +55,7 @@ export interface TimelineStore {
 
   list(
     ref: AppRef,
-    page: { limit: number; before?: TimelinePosition },
+    page: { limit: number; before?: TimelinePosition; since?: string },
   ): Promise<TimelinePage>;
 
   /**

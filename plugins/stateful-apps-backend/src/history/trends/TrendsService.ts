@@ -41,12 +41,13 @@ export class TrendsService {
     const { creationTimestamp = '' } = statefulSet;
     const now = this.options.clock.now();
     const from = rangeStart(range, now);
+    const since = new Date(from).toISOString();
     const [hours, { items }, backups] = await Promise.all([
       recorder.read(ref, from),
-      timelines.list(ref, { limit: MAX_ENTRIES }),
+      timelines.list(ref, { limit: MAX_ENTRIES, since }),
       backupRuns.finishedSince(
         { cluster: ref.cluster, setUid: appUidOf(statefulSet) },
-        new Date(from).toISOString(),
+        since,
       ),
     ]);
     // As in the timeline, the repairs of an earlier StatefulSet belong to its owners.
