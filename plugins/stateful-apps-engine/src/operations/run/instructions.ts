@@ -191,13 +191,15 @@ export function requireOperator(
   const { plan, steps } = run;
   const pause = describePause(run);
   if (pause) return { move: 'end', state: 'needs-person', why: why + pause };
-  // Nothing follows the wait of an expansion, and `why` says what helps instead.
+  const { action } = plan.steps[step];
+  // Waiting on does not help an expansion, and `why` says what does.
   if (
-    run.request.repair === 'expand-volumes' &&
-    plan.steps[step].action?.type === 'await'
+    action?.type === 'await' &&
+    action.until === 'expanded' &&
+    step === steps.length - 1
   )
     return { move: 'end', state: 'needs-person', why };
-  const isRecovery = plan.steps[step].action?.type === 'recover-peers';
+  const isRecovery = action?.type === 'recover-peers';
   const next = isRecovery ? step + 1 : step;
   const began = steps[next].startedAt !== undefined;
   const left = describeLeftovers(run) + unreadPeersInstructions(run, inputs);

@@ -59,7 +59,7 @@ export function runName(
   { request, ref, plan }: RepairRun,
   t: Translate,
 ): string {
-  if (request.repair === 'scale')
+  if ('replicas' in request)
     return t('repair.name.scaleTo', { count: request.replicas });
   const what = repairName(request, ref, t);
   return plan.backup?.trigger === 'safety'
