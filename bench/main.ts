@@ -24,6 +24,7 @@ import { measureSlowApiServer } from './measures/slowApiServer';
 import { measureSnapshots } from './measures/snapshots';
 import { measureVelero } from './measures/velero';
 import { measureViewers } from './measures/viewers';
+import { measureYear } from './measures/year';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
 import { counted, judge, Result } from './results/Result';
@@ -127,6 +128,7 @@ async function main(): Promise<number> {
   await run.measure('forecast', () => measureForecast(options));
   await run.measure('nodes', () => measureNodes(options));
   await run.measure('queries', () => measureQueries(options));
+  await run.measure('year', () => measureYear(options));
   await run.measure('snapshots', () => measureSnapshots(options));
   await run.measure('velero', () => measureVelero(options));
   await run.measure('namespace', () => measureOneNamespace(options));

@@ -13,6 +13,7 @@ const MEASURES = [
   'forecast',
   'nodes',
   'queries',
+  'year',
   'snapshots',
   'velero',
   'namespace',
