@@ -4,7 +4,7 @@
 const INDEXES = [
   ['snapshot_owners', ['cluster', 'uid'], 'snapshot_owners_key_idx'],
   ['snapshot_owners', ['is_retained'], 'snapshot_owners_retained_idx'],
-  ['repairs', ['state', 'ended_at'], 'repairs_state_idx'],
+  ['repairs', ['ended_at'], 'repairs_ended_at_idx'],
   ['alerts', ['scope'], 'alerts_scope_idx'],
 ];
 

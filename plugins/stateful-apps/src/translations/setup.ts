@@ -6,6 +6,8 @@ export const setupMessages = {
   running: 'Running the setup check. This can take up to a minute.',
   again: 'Run again',
   testAlert: 'Send a test alert',
+  testAlertSending: 'Sending the test alert…',
+  testAlertSent: 'The test alert was sent',
   testAlertError: 'The test alert was not sent',
   unsupported: 'This implementation of the API has no setup check.',
   error: 'The setup check could not run',
