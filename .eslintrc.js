@@ -50,7 +50,7 @@ const ALLOWED_IMPORTS = {
 /** The folders of a package's src/ or of a folder below it, lowest first. A folder may not import a later one. */
 const LAYERS = {
   common: `model lib members input backups kubernetes fleet views create setup
-    operations api entities`,
+    operations restoreTests api entities`,
   engine: `probe logs status protection backups forecast operations recommendations create
     setup notifications history deletedApps apps actions`,
   'engine/operations': 'facts steps judge planners plan run status',

@@ -267,6 +267,8 @@ export * from './operations/undoOf';
 /** @internal */
 export * from './remains';
 /** @internal */
+export * from './restoreTests/TestEngine';
+/** @internal */
 export * from './setup/grantFix';
 /** @internal */
 export * from './setup/grants';

@@ -41,6 +41,7 @@ export * from './repairRun';
 export * from './replication';
 export * from './resources';
 export * from './restoreChanges';
+export * from './restoreTest';
 export * from './serverViews';
 export * from './services';
 export * from './setup';

@@ -1,3 +1,5 @@
+import { RestoreTestStatus } from './restoreTest';
+
 /** The protection states, worst first. @public */
 export const PROTECTION_STATES = [
   'failing',
@@ -26,6 +28,8 @@ export type ProtectionState = (typeof PROTECTION_STATES)[number];
  * - `DataLost`: a loss is open.
  * - `DataUnconfirmed`: a replica may lack its data, and nobody has answered.
  * - `NoData`: no volume holds data.
+ * - `TestFailed`: a restore test failed, and no newer copy has passed.
+ * - `TestRefused`: the driver has twice refused to restore a snapshot.
  * - `Covered`: current copies cover all data, and survive every loss that they must.
  * - `ScheduleFailing`, `ToolFailing`: this plugin's schedule, or another tool's, fails.
  * - `CopyInDoubt`: a copy may not restore, or may lack data.
@@ -46,6 +50,8 @@ export type ProtectionCode =
   | 'DataLost'
   | 'DataUnconfirmed'
   | 'NoData'
+  | 'TestFailed'
+  | 'TestRefused'
   | 'Covered'
   | 'ScheduleFailing'
   | 'ToolFailing'
@@ -193,6 +199,8 @@ export interface Protection {
   schedule?: ProtectionSchedule;
   /** Absent if no restore was ever tried. */
   lastRestore?: RestoreTrial;
+  /** Absent if the app has no data, or no copy that this plugin can test. */
+  test?: RestoreTestStatus;
   /** For each loss, the worst answer of any PVC. Absent if no PVC has a current copy. */
   survives?: {
     pvc: SurvivalAnswer;

@@ -2248,6 +2248,9 @@ components:
         lastRestore:
           description: Absent if no restore was ever tried.
           $ref: "#/components/schemas/RestoreTrial"
+        test:
+          description: Absent if the app has no data, or no copy that this plugin can test.
+          $ref: "#/components/schemas/RestoreTestStatus"
         survives:
           description: For each loss, the worst answer of any PVC. Absent if no PVC has a
             current copy.
@@ -2311,6 +2314,10 @@ components:
 
         - `NoData`: no volume holds data.
 
+        - `TestFailed`: a restore test failed, and no newer copy has passed.
+
+        - `TestRefused`: the driver has twice refused to restore a snapshot.
+
         - `Covered`: current copies cover all data, and survive every loss that
         they must.
 
@@ -2344,6 +2351,8 @@ components:
         - DataLost
         - DataUnconfirmed
         - NoData
+        - TestFailed
+        - TestRefused
         - Covered
         - ScheduleFailing
         - ToolFailing
@@ -2407,6 +2416,185 @@ components:
       required:
         - kind
         - triedAt
+      additionalProperties: false
+    RestoreTestStatus:
+      description: The restore tests of an app, which is only as tested as its least
+        tested replica.
+      type: object
+      properties:
+        state:
+          $ref: "#/components/schemas/RestoreTestState"
+        reason:
+          description: In English sentences.
+          type: string
+        testedAt:
+          description: When the test that gives the state finished.
+          $ref: "#/components/schemas/Instant"
+        last:
+          description: That test. Only in an app's view.
+          $ref: "#/components/schemas/RestoreTest"
+        running:
+          description: Only in an app's view.
+          $ref: "#/components/schemas/RestoreTest"
+        schedule:
+          description: The schedule of unattended tests, as it is written. Absent if none
+            runs. Only in an app's view.
+          type: string
+        nextAt:
+          description: When the next unattended test is due. Only in an app's view.
+          $ref: "#/components/schemas/Instant"
+        skipped:
+          description: Why no unattended test runs, and the fix. Only in an app's view.
+          type: string
+        isAcceptable:
+          description: Set if `last` failed because the data is gone, which an owner can
+            accept.
+          type: boolean
+      required:
+        - state
+        - reason
+      additionalProperties: false
+    RestoreTestState:
+      description: |-
+        - `failed`: a test failed, and no newer copy has passed.
+        - `never`: a replica's present data was never tested.
+        - `not-tested`: the last test had no result.
+        - `readable`: the files were read, but no database opened them.
+        - `passed`: the app's engine read all data.
+      type: string
+      enum:
+        - failed
+        - never
+        - not-tested
+        - readable
+        - passed
+    RestoreTest:
+      description: One restore of a copy into a scratch pod. For Consul, that is a
+        rehearsal.
+      type: object
+      properties:
+        id:
+          type: string
+        state:
+          description: "`failed` means that the copy is damaged or lacks the data. Every
+            other problem is `not-tested`."
+          type: string
+          enum:
+            - running
+            - passed
+            - failed
+            - not-tested
+        code:
+          $ref: "#/components/schemas/RestoreTestCode"
+        reason:
+          description: What was proven, or the cause and the fix, in English sentences. It
+            names no table, key or file.
+          type: string
+        engine:
+          $ref: "#/components/schemas/RestoreTestEngine"
+        trigger:
+          description: "`retest` follows a failed test, with a new copy."
+          type: string
+          enum:
+            - schedule
+            - manual
+            - retest
+        copy:
+          description: The set, the VolumeSnapshot or the Consul backup.
+          type: string
+        ordinal:
+          description: The replica whose volumes were read. Absent for Consul.
+          $ref: "#/components/schemas/Count"
+        takenAt:
+          description: When the copy was taken.
+          $ref: "#/components/schemas/Instant"
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        finishedAt:
+          $ref: "#/components/schemas/Instant"
+        usableSeconds:
+          description: From the start until the engine had opened the data.
+          $ref: "#/components/schemas/Count"
+        counts:
+          $ref: "#/components/schemas/RestoreTestCounts"
+        startedBy:
+          description: Who started a manual test.
+          type: string
+        acceptedBy:
+          description: Who accepted that the data is gone.
+          type: string
+      required:
+        - id
+        - state
+        - reason
+        - engine
+        - trigger
+        - copy
+        - startedAt
+      additionalProperties: false
+    RestoreTestCode:
+      description: >-
+        Why a test did not simply pass.
+
+
+        - Passed, with a note: `Shrunk` if less than half is left since the last
+        pass.
+
+        - Failed: `Damaged`, `NoFiles`, or `Emptied` if all tables or files are
+        gone since the last pass.
+
+        - Not tested, from the pod: `NoProgram`, `OutOfMemory`, `NoAccess`,
+        `NotOpened` if the engine refused without a sign of damage, and
+        `NoResult`.
+
+        - Not tested, from the cluster: `SnapshotRefused` by the driver,
+        `NotStarted`, `TimedOut`, and `GaveWay` to an operation, a set or a
+        drain.
+      type: string
+      enum:
+        - Shrunk
+        - Damaged
+        - NoFiles
+        - Emptied
+        - NoProgram
+        - OutOfMemory
+        - NoAccess
+        - NotOpened
+        - NoResult
+        - SnapshotRefused
+        - NotStarted
+        - TimedOut
+        - GaveWay
+    RestoreTestEngine:
+      description: What reads a copy. `files` only reads the bytes, and opens no database.
+      type: string
+      enum:
+        - postgresql
+        - mysql
+        - redis
+        - mongodb
+        - etcd
+        - consul
+        - files
+    RestoreTestCounts:
+      description: What a test has read. MongoDB's collections count as tables, and
+        its documents as rows.
+      type: object
+      properties:
+        tables:
+          $ref: "#/components/schemas/Count"
+        rows:
+          $ref: "#/components/schemas/Count"
+        keys:
+          $ref: "#/components/schemas/Count"
+        files:
+          $ref: "#/components/schemas/Count"
+        bytes:
+          $ref: "#/components/schemas/Count"
+        revisions:
+          description: etcd's revisions and internal keys. A compaction lowers it, so it
+            is never compared.
+          $ref: "#/components/schemas/Count"
       additionalProperties: false
     SurvivalAnswer:
       description: Whether a current copy survives a loss.

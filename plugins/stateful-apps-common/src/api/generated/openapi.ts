@@ -462,6 +462,7 @@ export interface components {
             newestAt?: components["schemas"]["Instant"];
             schedule?: components["schemas"]["ProtectionSchedule"];
             lastRestore?: components["schemas"]["RestoreTrial"];
+            test?: components["schemas"]["RestoreTestStatus"];
             survives?: {
                 pvc: components["schemas"]["SurvivalAnswer"];
                 node: components["schemas"]["SurvivalAnswer"];
@@ -475,7 +476,7 @@ export interface components {
             isPending?: boolean;
             isSchedulable?: boolean;
         };
-        ProtectionCode: "DataLost" | "DataUnconfirmed" | "NoData" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
+        ProtectionCode: "DataLost" | "DataUnconfirmed" | "NoData" | "TestFailed" | "TestRefused" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
         ProtectionSchedule: {
             text: string;
             intervalSeconds: components["schemas"]["Count"];
@@ -486,6 +487,45 @@ export interface components {
         RestoreTrial: {
             kind: "restore" | "rehearsal" | "copy";
             triedAt: components["schemas"]["Instant"];
+        };
+        RestoreTestStatus: {
+            state: components["schemas"]["RestoreTestState"];
+            reason: string;
+            testedAt?: components["schemas"]["Instant"];
+            last?: components["schemas"]["RestoreTest"];
+            running?: components["schemas"]["RestoreTest"];
+            schedule?: string;
+            nextAt?: components["schemas"]["Instant"];
+            skipped?: string;
+            isAcceptable?: boolean;
+        };
+        RestoreTestState: "failed" | "never" | "not-tested" | "readable" | "passed";
+        RestoreTest: {
+            id: string;
+            state: "running" | "passed" | "failed" | "not-tested";
+            code?: components["schemas"]["RestoreTestCode"];
+            reason: string;
+            engine: components["schemas"]["RestoreTestEngine"];
+            trigger: "schedule" | "manual" | "retest";
+            copy: string;
+            ordinal?: components["schemas"]["Count"];
+            takenAt?: components["schemas"]["Instant"];
+            startedAt: components["schemas"]["Instant"];
+            finishedAt?: components["schemas"]["Instant"];
+            usableSeconds?: components["schemas"]["Count"];
+            counts?: components["schemas"]["RestoreTestCounts"];
+            startedBy?: string;
+            acceptedBy?: string;
+        };
+        RestoreTestCode: "Shrunk" | "Damaged" | "NoFiles" | "Emptied" | "NoProgram" | "OutOfMemory" | "NoAccess" | "NotOpened" | "NoResult" | "SnapshotRefused" | "NotStarted" | "TimedOut" | "GaveWay";
+        RestoreTestEngine: "postgresql" | "mysql" | "redis" | "mongodb" | "etcd" | "consul" | "files";
+        RestoreTestCounts: {
+            tables?: components["schemas"]["Count"];
+            rows?: components["schemas"]["Count"];
+            keys?: components["schemas"]["Count"];
+            files?: components["schemas"]["Count"];
+            bytes?: components["schemas"]["Count"];
+            revisions?: components["schemas"]["Count"];
         };
         SurvivalAnswer: "yes" | "no" | "unknown";
         ProtectedVolume: {
