@@ -21,6 +21,7 @@ import {
   selectKnown,
 } from './entitySelection';
 import {
+  countRestoreTests,
   countStates,
   matchesQuery,
   pageOfRows,
@@ -133,6 +134,7 @@ export class AppLister {
         matchesQuery(it, request, now, owners, searched[index])
       );
     });
+    const summaries = matching.map(({ summary }) => summary);
     const rows = states?.length
       ? matching.filter(({ summary }) => states.includes(summary.state))
       : matching;
@@ -159,7 +161,8 @@ export class AppLister {
       })),
       ...(nextCursor && { nextCursor }),
       total: rows.length,
-      ...countStates(matching.map(({ summary }) => summary)),
+      ...countStates(summaries),
+      ...countRestoreTests(summaries),
       clusters: clusters.statuses,
       revision,
       asOf: progress.asOf,

@@ -10,6 +10,8 @@ import {
   appSortValue,
   hasNoRecentBackup,
   isDataAtRisk,
+  isUnproven,
+  restoreTestStateOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
@@ -49,6 +51,23 @@ export function countStates(
   for (const { state } of rows) counts[state] += 1;
   const filling = rows.filter(it => it.isFilling).length;
   return { counts, ...(filling > 0 && { filling }) };
+}
+
+/** Number of rows with data, by the state of their restore tests. */
+export function countRestoreTests(
+  rows: AppSummary[],
+): Pick<AppListView, 'restoreTests'> {
+  const states = rows.flatMap(it => restoreTestStateOf(it.protection) ?? []);
+  if (states.length === 0) return {};
+  const counts = {
+    failed: 0,
+    never: 0,
+    'not-tested': 0,
+    readable: 0,
+    passed: 0,
+  };
+  for (const state of states) counts[state] += 1;
+  return { restoreTests: counts };
 }
 
 /** Applies the query's filters on the app itself, except the state filter. */
@@ -102,6 +121,9 @@ function matchesRisks(
   nowMs: number,
 ): boolean {
   if (!isOneOf(summary.protection?.state, query.protection)) return false;
+  if (!isOneOf(restoreTestStateOf(summary.protection), query.restoreTest))
+    return false;
+  if (query.unproven && !isUnproven(summary)) return false;
   if (query.singleCopy && !summary.hasSingleCopy) return false;
   if (query.unknownCopies && !summary.hasUnknownCopies) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;

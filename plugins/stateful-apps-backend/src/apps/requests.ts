@@ -5,6 +5,7 @@ import {
   ForecastQuestion,
   HealthState,
   ProtectionState,
+  RestoreTestState,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { AppRecord } from '../status/AppStore';
@@ -39,6 +40,10 @@ export interface ListAppsRequest {
   dataAtRisk?: boolean;
   /** Only apps in one of these protection states. */
   protection?: ProtectionState[];
+  /** Only apps whose `restoreTestStateOf` is one of these. */
+  restoreTest?: RestoreTestState[];
+  /** Only apps for which `isUnproven` is true. */
+  unproven?: boolean;
   /** Only apps with `hasSingleCopy`. */
   singleCopy?: boolean;
   /** Only apps with `hasUnknownCopies`. */

@@ -1,6 +1,7 @@
 import {
   HEALTH_STATES,
   PROTECTION_STATES,
+  RESTORE_TEST_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   ADVICE_REASONS,
@@ -68,6 +69,8 @@ export const listQuerySchema = z
     entityRef: z.string().min(1).max(400).optional(),
     dataAtRisk: flag,
     protection: several(z.enum(PROTECTION_STATES)),
+    restoreTest: several(z.enum(RESTORE_TEST_STATES)),
+    unproven: flag,
     singleCopy: flag,
     unknownCopies: flag,
     noRecentBackup: flag,

@@ -78,6 +78,19 @@ paths:
             type: array
             maxItems: 50
             items: { $ref: '#/components/schemas/ProtectionState' }
+        - name: restoreTest
+          in: query
+          allowReserved: true
+          description: Only apps whose restore tests have one of these states. An app with data and no `protection.test` counts as `never`.
+          schema:
+            type: array
+            maxItems: 50
+            items: { $ref: '#/components/schemas/RestoreTestState' }
+        - name: unproven
+          in: query
+          allowReserved: true
+          description: If true, only apps with data that are not `protected`, or whose restore test is neither `passed` nor `readable`.
+          schema: { type: boolean, default: false }
         - name: singleCopy
           in: query
           allowReserved: true
@@ -839,7 +852,7 @@ paths:
       operationId: RehearseBackup
       summary: Restores a backup into a scratch pod, as a test
       description: >-
-        For users only. Requires stateful-apps.backup.rehearse, and repairs enabled for the namespace. The list of backups shows the result.
+        Requires stateful-apps.backup.rehearse, and repairs enabled for the namespace. The list of backups shows the result.
       responses:
         '202':
           description: The rehearsal
@@ -851,6 +864,137 @@ paths:
         '403': { $ref: '#/components/responses/Error' }
         '404': { $ref: '#/components/responses/Error' }
         '409': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/restore-tests:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+    get:
+      operationId: ListAppRestoreTests
+      summary: An app's restore tests, newest first
+      description: Requires stateful-apps.app.read.
+      parameters:
+        - { $ref: '#/components/parameters/testsSince' }
+        - { $ref: '#/components/parameters/testsLimit' }
+        - { $ref: '#/components/parameters/testsCursor' }
+      responses:
+        '200':
+          description: One page
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RestoreTestList' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+    post:
+      operationId: StartRestoreTest
+      summary: Restores a copy into a scratch pod, and reads its data
+      description: >-
+        Requires stateful-apps.backup.rehearse, and repairs enabled for the namespace. For Consul, it starts a rehearsal, and `snapshot` is a backup's ID.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/RestoreTestRequest' }
+      responses:
+        '202':
+          description: The running test
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RestoreTest' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - { $ref: '#/components/parameters/testId' }
+    get:
+      operationId: GetRestoreTest
+      summary: One restore test
+      description: Requires stateful-apps.app.read.
+      responses:
+        '200':
+          description: The test
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RestoreTest' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}/log:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - { $ref: '#/components/parameters/testId' }
+    get:
+      operationId: GetRestoreTestLog
+      summary: The last lines that a test's pod wrote
+      description: Requires stateful-apps.diagnostics.read.
+      responses:
+        '200':
+          description: The log
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RestoreTestLog' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}/accept:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+      - { $ref: '#/components/parameters/testId' }
+    post:
+      operationId: AcceptRestoreTest
+      summary: Accepts that the data which a failed test misses is gone
+      description: >-
+        For users only, and not through another plugin. Requires stateful-apps.backup.restore. Later tests no longer compare with the earlier data.
+      responses:
+        '200':
+          description: The test
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RestoreTest' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '409': { $ref: '#/components/responses/Error' }
+
+  /restore-tests:
+    get:
+      operationId: ListRestoreTests
+      summary: The restore tests of all apps, newest first
+      description: >-
+        Covers the apps on which the caller has stateful-apps.app.read. A page can be short or empty, so continue until nextCursor is absent.
+      parameters:
+        - { $ref: '#/components/parameters/testsSince' }
+        - { $ref: '#/components/parameters/testsLimit' }
+        - { $ref: '#/components/parameters/testsCursor' }
+      responses:
+        '200':
+          description: One page
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RestoreTestList' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
 
   /forecast:
     post:
@@ -1310,6 +1454,27 @@ components:
       in: path
       required: true
       schema: { type: string, pattern: '^[\w-]{1,64}$' }
+    testId:
+      name: id
+      in: path
+      required: true
+      schema: { type: string, pattern: '^[\w-]{1,64}$' }
+    testsSince:
+      name: since
+      in: query
+      allowReserved: true
+      description: Omits the tests that started before this date or timestamp.
+      schema: { type: string, maxLength: 40 }
+    testsLimit:
+      name: limit
+      in: query
+      allowReserved: true
+      schema: { type: integer, minimum: 1, maximum: 500, default: 100 }
+    testsCursor:
+      name: cursor
+      in: query
+      allowReserved: true
+      schema: { type: string, maxLength: 400 }
     previous:
       name: previous
       in: query

@@ -4,6 +4,8 @@ import {
   HEALTH_STATES,
   parseAppId,
   PROTECTION_STATES,
+  Protection,
+  RestoreTestState,
   Survival,
 } from '../model';
 
@@ -61,6 +63,22 @@ export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
     return false;
   if (backup?.state !== 'ok' || !backup.lastAt) return true;
   return nowMs - Date.parse(backup.lastAt) > RECENT_BACKUP_MS;
+}
+
+/** The state of an app's restore tests. Data without a copy to test was never tested. `undefined` without data. */
+export function restoreTestStateOf(
+  protection: Protection | undefined,
+): RestoreTestState | undefined {
+  if (protection?.state === 'no-data') return undefined;
+  return protection?.test?.state ?? 'never';
+}
+
+/** Whether an app's data is not protected, or no test has read its copy. */
+export function isUnproven({ protection }: AppSummary): boolean {
+  const test = restoreTestStateOf(protection);
+  if (test === undefined) return false;
+  const isRead = test === 'passed' || test === 'readable';
+  return !isRead || protection?.state !== 'protected';
 }
 
 /** Among the healthy apps, those that are filling up come first, and stopped ones last. */

@@ -5,6 +5,7 @@ import { Checked, HealthState } from './health';
 import { Protection } from './protection';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
+import { RestoreTestState } from './restoreTest';
 import { Heartbeat, StreamError } from './streams';
 import { Survival } from './volumeView';
 
@@ -142,6 +143,11 @@ export interface AppListView {
   counts: Record<HealthState, number>;
   /** How many of the healthy apps are filling up. Absent if none is. @remarks `minimum: 1` */
   filling?: number;
+  /**
+   * Number of apps with data by the state of their restore tests, with the same filters as `counts`.
+   * An app without `protection.test` counts as `never`. Absent if no app has data.
+   */
+  restoreTests?: Record<RestoreTestState, number>;
   clusters: ClusterStatusView[];
   /** Pass this as `cursor=` to get the next page. Absent on the last page. */
   nextCursor?: string;

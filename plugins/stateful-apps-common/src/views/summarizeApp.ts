@@ -85,7 +85,13 @@ function withoutDetails({
   volumes: _volumes,
   tools: _tools,
   restores: _restores,
+  test,
   ...protection
 }: Protection): Protection {
-  return protection;
+  if (!test) return protection;
+  const { state, reason, testedAt } = test;
+  return {
+    ...protection,
+    test: { state, reason, ...(testedAt && { testedAt }) },
+  };
 }

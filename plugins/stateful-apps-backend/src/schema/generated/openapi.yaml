@@ -89,6 +89,24 @@ paths:
             maxItems: 50
             items:
               $ref: "#/components/schemas/ProtectionState"
+        - name: restoreTest
+          in: query
+          allowReserved: true
+          description: Only apps whose restore tests have one of these states. An app with
+            data and no `protection.test` counts as `never`.
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              $ref: "#/components/schemas/RestoreTestState"
+        - name: unproven
+          in: query
+          allowReserved: true
+          description: If true, only apps with data that are not `protected`, or whose
+            restore test is neither `passed` nor `readable`.
+          schema:
+            type: boolean
+            default: false
         - name: singleCopy
           in: query
           allowReserved: true
@@ -1180,8 +1198,8 @@ paths:
     post:
       operationId: RehearseBackup
       summary: Restores a backup into a scratch pod, as a test
-      description: For users only. Requires stateful-apps.backup.rehearse, and repairs
-        enabled for the namespace. The list of backups shows the result.
+      description: Requires stateful-apps.backup.rehearse, and repairs enabled for the
+        namespace. The list of backups shows the result.
       responses:
         "202":
           description: The rehearsal
@@ -1198,6 +1216,167 @@ paths:
         "404":
           $ref: "#/components/responses/Error"
         "409":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: ListAppRestoreTests
+      summary: An app's restore tests, newest first
+      description: Requires stateful-apps.app.read.
+      parameters:
+        - $ref: "#/components/parameters/testsSince"
+        - $ref: "#/components/parameters/testsLimit"
+        - $ref: "#/components/parameters/testsCursor"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTestList"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+    post:
+      operationId: StartRestoreTest
+      summary: Restores a copy into a scratch pod, and reads its data
+      description: Requires stateful-apps.backup.rehearse, and repairs enabled for the
+        namespace. For Consul, it starts a rehearsal, and `snapshot` is a
+        backup's ID.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreTestRequest"
+      responses:
+        "202":
+          description: The running test
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTest"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/testId"
+    get:
+      operationId: GetRestoreTest
+      summary: One restore test
+      description: Requires stateful-apps.app.read.
+      responses:
+        "200":
+          description: The test
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTest"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}/log:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/testId"
+    get:
+      operationId: GetRestoreTestLog
+      summary: The last lines that a test's pod wrote
+      description: Requires stateful-apps.diagnostics.read.
+      responses:
+        "200":
+          description: The log
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTestLog"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}/accept:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/testId"
+    post:
+      operationId: AcceptRestoreTest
+      summary: Accepts that the data which a failed test misses is gone
+      description: For users only, and not through another plugin. Requires
+        stateful-apps.backup.restore. Later tests no longer compare with the
+        earlier data.
+      responses:
+        "200":
+          description: The test
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTest"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+  /restore-tests:
+    get:
+      operationId: ListRestoreTests
+      summary: The restore tests of all apps, newest first
+      description: Covers the apps on which the caller has stateful-apps.app.read. A
+        page can be short or empty, so continue until nextCursor is absent.
+      parameters:
+        - $ref: "#/components/parameters/testsSince"
+        - $ref: "#/components/parameters/testsLimit"
+        - $ref: "#/components/parameters/testsCursor"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTestList"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
           $ref: "#/components/responses/Error"
   /forecast:
     post:
@@ -1773,6 +1952,37 @@ components:
       schema:
         type: string
         pattern: ^[\w-]{1,64}$
+    testId:
+      name: id
+      in: path
+      required: true
+      schema:
+        type: string
+        pattern: ^[\w-]{1,64}$
+    testsSince:
+      name: since
+      in: query
+      allowReserved: true
+      description: Omits the tests that started before this date or timestamp.
+      schema:
+        type: string
+        maxLength: 40
+    testsLimit:
+      name: limit
+      in: query
+      allowReserved: true
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 500
+        default: 100
+    testsCursor:
+      name: cursor
+      in: query
+      allowReserved: true
+      schema:
+        type: string
+        maxLength: 400
     previous:
       name: previous
       in: query
@@ -1950,6 +2160,20 @@ components:
         - unknown
         - protected
         - no-data
+    RestoreTestState:
+      description: |-
+        - `failed`: a test failed, and no newer copy has passed.
+        - `never`: a replica's present data was never tested.
+        - `not-tested`: the last test had no result.
+        - `readable`: the files were read, but no database opened them.
+        - `passed`: the app's engine read all data.
+      type: string
+      enum:
+        - failed
+        - never
+        - not-tested
+        - readable
+        - passed
     AdviceReason:
       description: The code of a recommendation, stable across versions.
       type: string
@@ -2022,6 +2246,29 @@ components:
           description: How many of the healthy apps are filling up. Absent if none is.
           type: integer
           minimum: 1
+        restoreTests:
+          description: Number of apps with data by the state of their restore tests, with
+            the same filters as `counts`. An app without `protection.test`
+            counts as `never`. Absent if no app has data.
+          type: object
+          properties:
+            failed:
+              $ref: "#/components/schemas/Count"
+            never:
+              $ref: "#/components/schemas/Count"
+            not-tested:
+              $ref: "#/components/schemas/Count"
+            readable:
+              $ref: "#/components/schemas/Count"
+            passed:
+              $ref: "#/components/schemas/Count"
+          required:
+            - failed
+            - never
+            - not-tested
+            - readable
+            - passed
+          additionalProperties: false
         clusters:
           type: array
           items:
@@ -2454,20 +2701,6 @@ components:
         - state
         - reason
       additionalProperties: false
-    RestoreTestState:
-      description: |-
-        - `failed`: a test failed, and no newer copy has passed.
-        - `never`: a replica's present data was never tested.
-        - `not-tested`: the last test had no result.
-        - `readable`: the files were read, but no database opened them.
-        - `passed`: the app's engine read all data.
-      type: string
-      enum:
-        - failed
-        - never
-        - not-tested
-        - readable
-        - passed
     RestoreTest:
       description: One restore of a copy into a scratch pod. For Consul, that is a
         rehearsal.
@@ -7237,6 +7470,59 @@ components:
       required:
         - key
         - change
+      additionalProperties: false
+    RestoreTestList:
+      description: Tests, newest first.
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/RestoreTestRecord"
+        nextCursor:
+          description: Pass it as `cursor` to get the next page.
+          type: string
+      required:
+        - items
+      additionalProperties: false
+    RestoreTestRecord:
+      description: A test, with its app.
+      type: object
+      properties:
+        cluster:
+          type: string
+        namespace:
+          type: string
+        name:
+          type: string
+        test:
+          $ref: "#/components/schemas/RestoreTest"
+      required:
+        - cluster
+        - namespace
+        - name
+        - test
+      additionalProperties: false
+    RestoreTestRequest:
+      description: Starts a test.
+      type: object
+      properties:
+        snapshot:
+          description: "A set or a VolumeSnapshot. Default: the newest one with the app's
+            data."
+          type: string
+        ordinal:
+          description: "Default: the least tested replica."
+          $ref: "#/components/schemas/Count"
+      additionalProperties: false
+    RestoreTestLog:
+      description: The last lines of a test's pod. They can name tables, keys and files.
+      type: object
+      properties:
+        log:
+          type: string
+      required:
+        - log
       additionalProperties: false
     ClusterForecastRequest:
       description: Body of `POST /forecast`.

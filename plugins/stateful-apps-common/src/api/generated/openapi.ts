@@ -243,6 +243,55 @@ export interface paths {
         };
         post: operations["RehearseBackup"];
     };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["ListAppRestoreTests"];
+        post: operations["StartRestoreTest"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests/{id}": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        get: operations["GetRestoreTest"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests/{id}/log": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        get: operations["GetRestoreTestLog"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests/{id}/accept": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        post: operations["AcceptRestoreTest"];
+    };
+    "/restore-tests": {
+        parameters: {
+        };
+        get: operations["ListRestoreTests"];
+    };
     "/forecast": {
         parameters: {
         };
@@ -399,6 +448,7 @@ export interface components {
         RaftMark: Record<string, unknown>;
         PlannedBackup: Record<string, unknown>;
         ProtectionState: "failing" | "unprotected" | "local" | "unknown" | "protected" | "no-data";
+        RestoreTestState: "failed" | "never" | "not-tested" | "readable" | "passed";
         AdviceReason: "ManagedBySource" | "VolumeLost" | "ClaimLeftBehind" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AppListView: {
             items: components["schemas"]["AppSummary"][];
@@ -410,6 +460,13 @@ export interface components {
                 "needs-person": components["schemas"]["Count"];
             };
             filling?: number;
+            restoreTests?: {
+                failed: components["schemas"]["Count"];
+                never: components["schemas"]["Count"];
+                "not-tested": components["schemas"]["Count"];
+                readable: components["schemas"]["Count"];
+                passed: components["schemas"]["Count"];
+            };
             clusters: components["schemas"]["ClusterStatusView"][];
             nextCursor?: string;
             revision: components["schemas"]["Count"];
@@ -499,7 +556,6 @@ export interface components {
             skipped?: string;
             isAcceptable?: boolean;
         };
-        RestoreTestState: "failed" | "never" | "not-tested" | "readable" | "passed";
         RestoreTest: {
             id: string;
             state: "running" | "passed" | "failed" | "not-tested";
@@ -1652,6 +1708,23 @@ export interface components {
                 isTruncated?: boolean;
             };
         };
+        RestoreTestList: {
+            items: components["schemas"]["RestoreTestRecord"][];
+            nextCursor?: string;
+        };
+        RestoreTestRecord: {
+            cluster: string;
+            namespace: string;
+            name: string;
+            test: components["schemas"]["RestoreTest"];
+        };
+        RestoreTestRequest: {
+            snapshot?: string;
+            ordinal?: components["schemas"]["Count"];
+        };
+        RestoreTestLog: {
+            log: string;
+        };
         ClusterForecastRequest: {
             cluster: string;
             limit?: number;
@@ -2198,6 +2271,10 @@ export interface components {
         name: string;
         repairId: string;
         backupId: string;
+        testId: string;
+        testsSince: string;
+        testsLimit: number;
+        testsCursor: string;
         previous: "true" | "false";
         dryRun: "true" | "false";
         after: number;
@@ -2226,6 +2303,8 @@ export interface operations {
                 mine?: boolean;
                 node?: string[];
                 protection?: components["schemas"]["ProtectionState"][];
+                restoreTest?: components["schemas"]["RestoreTestState"][];
+                unproven?: boolean;
                 singleCopy?: boolean;
                 unknownCopies?: boolean;
                 recommendation?: components["schemas"]["AdviceReason"][];
@@ -2959,6 +3038,159 @@ export interface operations {
             403: components["responses"]["Error"];
             404: components["responses"]["Error"];
             409: components["responses"]["Error"];
+        };
+    };
+    ListAppRestoreTests: {
+        parameters: {
+            query?: {
+                since?: components["parameters"]["testsSince"];
+                limit?: components["parameters"]["testsLimit"];
+                cursor?: components["parameters"]["testsCursor"];
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTestList, components["schemas"]["RestoreTestList"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    StartRestoreTest: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.RestoreTestRequest, components["schemas"]["RestoreTestRequest"]>;
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTest, components["schemas"]["RestoreTest"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetRestoreTest: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTest, components["schemas"]["RestoreTest"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    GetRestoreTestLog: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTestLog, components["schemas"]["RestoreTestLog"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    AcceptRestoreTest: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTest, components["schemas"]["RestoreTest"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+        };
+    };
+    ListRestoreTests: {
+        parameters: {
+            query?: {
+                since?: components["parameters"]["testsSince"];
+                limit?: components["parameters"]["testsLimit"];
+                cursor?: components["parameters"]["testsCursor"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTestList, components["schemas"]["RestoreTestList"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
         };
     };
     GetClusterForecast: {
