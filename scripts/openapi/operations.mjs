@@ -12,7 +12,11 @@ const {
   OPERATION_PARAMETERS,
 } = require('../../plugins/stateful-apps-common/src/operations/definitions/parameters.ts');
 
-const TYPES = { count: 'number', settings: 'SettingsPatch' };
+const TYPES = {
+  count: 'number',
+  settings: 'SettingsPatch',
+  'schedule-of': "'restore-tests'",
+};
 
 /** @param {[string, 'required' | 'optional']} parameter */
 function field([name, presence]) {

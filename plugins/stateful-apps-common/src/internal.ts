@@ -259,6 +259,8 @@ export * from './operations/progress';
 /** @internal */
 export * from './operations/recoveryGuide';
 /** @internal */
+export * from './operations/scheduleAnnotation';
+/** @internal */
 export * from './operations/statements';
 /** @internal */
 export * from './operations/templates';

@@ -1,5 +1,8 @@
 import { InputError } from '@backstage/errors';
-import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_RESTORE_TEST_SCHEDULE,
+} from '@stateful-apps/backstage-plugin-common';
 import { parseBackupSchedule } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairResource,
@@ -77,18 +80,24 @@ const PATCHES: Partial<Record<RepairResource, z.ZodType>> = {
   }),
 };
 
-/** A patch that sets the schedule is approved without typing, so it changes nothing else. */
+const SCHEDULES = [
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_RESTORE_TEST_SCHEDULE,
+] as const;
+
+/** A patch that sets a schedule is approved without typing, so it changes nothing else. */
 const schedulePatch = z.strictObject({
   metadata: z.strictObject({
     uid: z.string(),
-    annotations: z.strictObject({
-      [ANNOTATION_BACKUP_SCHEDULE]: z
+    annotations: z.partialRecord(
+      z.enum(SCHEDULES),
+      z
         .string()
         .refine(
           text => parseBackupSchedule(text).type !== 'invalid',
           'is not a schedule',
         ),
-    }),
+    ),
   }),
 });
 
@@ -173,7 +182,7 @@ export async function objectWrite(
     throw new InputError('The patch must be an object.');
   }
   const { metadata } = body as { metadata?: { annotations?: object } };
-  if (ANNOTATION_BACKUP_SCHEDULE in Object(metadata?.annotations))
+  if (SCHEDULES.some(key => key in Object(metadata?.annotations)))
     requireOnly(schedulePatch, body, 'patch of a schedule');
   const allowed = PATCHES[ref.resource.name];
   if (allowed && !ref.app)

@@ -46,27 +46,30 @@ describe('the objects of volume operations', () => {
     expect(requests()).toContain('PATCH /api/v1/persistentvolumes/pv');
   });
 
-  it('lets a patch of the schedule change nothing else', async () => {
-    const patch = (schedule: string, annotations = {}, more = {}) =>
-      send('PATCH', 'statefulsets/web', {
-        metadata: {
-          uid: '1',
-          annotations: {
-            'stateful-apps.io/backup-schedule': schedule,
-            ...annotations,
+  it.each(['backup', 'restore-test'])(
+    'lets a patch of the %s schedule change nothing else',
+    async kind => {
+      const patch = (schedule: string, annotations = {}, more = {}) =>
+        send('PATCH', 'statefulsets/web', {
+          metadata: {
+            uid: '1',
+            annotations: {
+              [`stateful-apps.io/${kind}-schedule`]: schedule,
+              ...annotations,
+            },
           },
-        },
-        ...more,
-      });
-    for (const refused of [
-      await patch('sometimes'),
-      await patch('6h', { other: 'x' }),
-      await patch('6h', {}, { spec: { replicas: 0 } }),
-    ])
-      expect(refused.status).toBe(400);
-    expect(requests()).toEqual([]);
-    expect((await patch('0 3 * * *')).ok).toBe(true);
-  });
+          ...more,
+        });
+      for (const refused of [
+        await patch('sometimes'),
+        await patch('6h', { other: 'x' }),
+        await patch('6h', {}, { spec: { replicas: 0 } }),
+      ])
+        expect(refused.status).toBe(400);
+      expect(requests()).toEqual([]);
+      expect((await patch('0 3 * * *')).ok).toBe(true);
+    },
+  );
 
   it('lets no volume change hands', async () => {
     volumeOf('course');

@@ -150,6 +150,7 @@ function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
       member,
       size,
       schedule,
+      'schedule-of': z.literal('restore-tests', 'must be restore-tests'),
       image,
       settings,
     }[type];

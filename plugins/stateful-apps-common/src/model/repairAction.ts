@@ -95,7 +95,7 @@ export interface UpdateStrategy {
  *   are known to be dead, and reconnects its client agents.
  * - `verify-restore`: compares the cluster with the backup.
  * - `accept-loss`: clears the status of a data loss that the restore has fixed.
- * - `set-schedule`: sets the StatefulSet's backup schedule annotation.
+ * - `set-schedule`: sets the StatefulSet's annotation for the schedule of backups, or of restore tests.
  * - `expand-claims`: raises the storage request of these PVCs.
  * - `grow-claims`: waits for PVCs that the StatefulSet creates from its template,
  *   and expands them. It is `unfinished` if they do not grow.
@@ -182,7 +182,12 @@ export type RepairAction =
       backup: string;
     }
   | { type: 'accept-loss'; setUid: string }
-  | { type: 'set-schedule'; setUid: string; schedule: string }
+  | {
+      type: 'set-schedule';
+      setUid: string;
+      schedule: string;
+      scheduleOf?: 'restore-tests';
+    }
   | {
       type: 'expand-claims';
       claims: Array<{ claim: string; claimUid: string }>;

@@ -1,4 +1,7 @@
-import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
+import {
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_RESTORE_TEST_SCHEDULE,
+} from '@stateful-apps/backstage-plugin-common';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 
 jest.setTimeout(120_000);
@@ -34,4 +37,14 @@ it('protects an app by changing only its annotation', async () => {
   await driver.until(
     async () => (await driver.api('')).body.protection.state === 'protected',
   );
+
+  await driver.repair({
+    repair: 'set-schedule',
+    schedule: 'off',
+    scheduleOf: 'restore-tests',
+  });
+  expect(set().metadata.annotations).toMatchObject({
+    [ANNOTATION_BACKUP_SCHEDULE]: schedule,
+    [ANNOTATION_RESTORE_TEST_SCHEDULE]: 'off',
+  });
 });

@@ -3,10 +3,10 @@ import { ActionHandler } from './ActionContext';
 import { sendPatch } from './objects';
 
 export const setSchedule: ActionHandler<'set-schedule'> = async (
-  { setUid, schedule },
+  action,
   context,
 ) => {
-  const patch = schedulePatch(context.run.ref.name, schedule);
-  await sendPatch(context, patch, { uid: setUid });
+  const patch = schedulePatch(context.run.ref.name, action);
+  await sendPatch(context, patch, { uid: action.setUid });
   return 'The StatefulSet has the annotation.';
 };

@@ -666,6 +666,12 @@ paths:
           schema:
             type: string
             maxLength: 253
+        - name: scheduleOf
+          in: query
+          allowReserved: true
+          description: "For set-schedule: restore-tests. Default: the backups or snapshots."
+          schema:
+            type: string
       responses:
         "200":
           description: The prechecks and, if all pass, the steps
@@ -3983,8 +3989,8 @@ components:
           required:
             - repair
           additionalProperties: false
-        - description: Sets the schedule of a Consul's backups, or of another app's
-            snapshots.
+        - description: Sets the schedule of a Consul's backups, of another app's
+            snapshots, or of restore tests.
           type: object
           properties:
             repair:
@@ -3993,6 +3999,9 @@ components:
             schedule:
               type: string
               maxLength: 200
+            scheduleOf:
+              type: string
+              const: restore-tests
           required:
             - repair
             - schedule

@@ -865,6 +865,7 @@ export interface components {
         } | {
             repair: "set-schedule";
             schedule: string;
+            scheduleOf?: "restore-tests";
         } | {
             repair: "form-cluster";
         } | {
@@ -2582,6 +2583,7 @@ export interface operations {
                 name?: string;
                 snapshot?: string;
                 claim?: string;
+                scheduleOf?: string;
             };
             path: {
                 cluster: components["parameters"]["cluster"];

@@ -20,6 +20,7 @@ import {
   withServerCount,
 } from '../../members/consul/serverCount';
 import {
+  ANNOTATION_RESTORE_TEST_SCHEDULE,
   ClaimTemplateFacts,
   ControllerRevisionFacts,
   FieldManagers,
@@ -97,11 +98,15 @@ export const MAX_ANNOTATION_LENGTH = 2048;
 const LIST_ANNOTATIONS = [ANNOTATION_ENTITY, ANNOTATION_MACHINES_OFF];
 
 /**
- * Dropping one of these would silently disable a backup schedule or an owner
+ * Dropping one of these would silently change a schedule or disable an owner
  * check, so an overlong value is cut. Other values are dropped, because a cut
  * reference or confirmation could name something else.
  */
-const CUT_ANNOTATIONS = [ANNOTATION_BACKUP_SCHEDULE, ANNOTATION_EXPECTED_OWNER];
+const CUT_ANNOTATIONS = [
+  ANNOTATION_BACKUP_SCHEDULE,
+  ANNOTATION_RESTORE_TEST_SCHEDULE,
+  ANNOTATION_EXPECTED_OWNER,
+];
 
 function projectAnnotations(value: unknown): Record<string, string> {
   const annotations = asTextMap(value, {

@@ -78,10 +78,11 @@ export type RepairRequest =
       repair: 'renew-certificate';
     }
   | {
-      /** Sets the schedule of a Consul's backups, or of another app's snapshots. */
+      /** Sets the schedule of a Consul's backups, of another app's snapshots, or of restore tests. */
       repair: 'set-schedule';
       /** @remarks `maxLength: 200` */
       schedule: string;
+      scheduleOf?: 'restore-tests';
     }
   | {
       /** Corrects `bootstrap-expect` for empty servers. */

@@ -9,6 +9,7 @@ export interface ParameterDefinition {
     | 'member'
     | 'size'
     | 'schedule'
+    | 'schedule-of'
     | 'image'
     | 'settings';
   /** Continues "For scale: ". */
@@ -85,6 +86,10 @@ const PARAMETERS = {
     description: 'the name of a set or a VolumeSnapshot',
   },
   claim: { ...OBJECT_NAME, of: 'PVC', description: 'the name of the PVC' },
+  scheduleOf: {
+    type: 'schedule-of',
+    description: 'restore-tests. Default: the backups or snapshots',
+  },
 } satisfies Record<string, ParameterDefinition>;
 
 export type OperationParameter = keyof typeof PARAMETERS;

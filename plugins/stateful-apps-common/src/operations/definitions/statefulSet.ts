@@ -99,9 +99,9 @@ export const SET_OPERATIONS = {
   },
   'set-schedule': {
     description:
-      "Sets the schedule of a Consul's backups, or of another app's snapshots.",
-    phrase: 'set the schedule to {schedule}',
-    parameters: { schedule: 'required' },
+      "Sets the schedule of a Consul's backups, of another app's snapshots, or of restore tests.",
+    phrase: 'set the {scheduleOf} schedule to {schedule}',
+    parameters: { schedule: 'required', scheduleOf: 'optional' },
     permissions: [],
     consent: 'none',
     data: 'kept',

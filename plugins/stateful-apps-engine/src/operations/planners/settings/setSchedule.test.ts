@@ -24,6 +24,20 @@ it('sets only the annotation, also on an app that GitOps applies', () => {
   expect(followUp).toEqual([expect.stringContaining('backup-schedule')]);
 });
 
+it("sets the restore tests' own annotation, and names it for GitOps", () => {
+  const app = web();
+  app.statefulSet.labels['kustomize.toolkit.fluxcd.io/name'] = 'apps';
+  app.statefulSet.annotations['stateful-apps.io/backup-schedule'] = '6h';
+  const { why, steps, followUp } = planRepair(app, {
+    repair: 'set-schedule',
+    schedule: 'off',
+    scheduleOf: 'restore-tests',
+  })!;
+  expect(why).toMatch(/no more scheduled restore tests\. [^.]* kept\.$/);
+  expect(steps[0].commands[0]).toContain('/restore-test-schedule=off');
+  expect(followUp).toEqual([expect.stringContaining('restore-test-schedule')]);
+});
+
 it('names all that is missing at once, and can still turn the schedule off', () => {
   const app = web();
   app.snapshotSchedule = { state: 'off', disabled: 'Not enabled.' };

@@ -1,11 +1,12 @@
 import {
   annotateCommand,
-  ANNOTATION_BACKUP_SCHEDULE,
   BackupSchedule,
   connectCommand,
   LOSS_KINDS,
   parseBackupSchedule,
   quote,
+  RequestOf,
+  scheduleAnnotation,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { WITHOUT_SNAPSHOTS } from '../../../protection/sources/snapshots';
@@ -95,43 +96,52 @@ function snapshotLimits(
 /** Changes no pod, so it also runs on a broken app. Any app's schedule can be turned off. */
 function planSetSchedule(
   { context }: OperationCase,
-  { schedule }: { schedule: string },
+  { schedule, scheduleOf }: RequestOf<'set-schedule'>,
 ): OperationResult {
   const { set } = context;
   const parsed = parseBackupSchedule(schedule);
   if (parsed.type === 'invalid') return failedGuard('Applies', parsed.error);
   const isOff = parsed.type === 'off';
-  const missing = isOff ? [] : findMissing(context);
+  const missing = isOff || scheduleOf ? [] : findMissing(context);
   if (missing.length > 0) return failedGuard('Applies', missing.join(' '));
   const isConsul = set.app.kind === 'consul';
-  const what = isConsul ? 'backups' : 'snapshots';
-  const before = set.annotations[ANNOTATION_BACKUP_SCHEDULE]?.trim();
+  const copies = isConsul ? 'backups' : 'snapshots';
+  const what = scheduleOf ? 'restore tests' : copies;
+  const annotation = scheduleAnnotation(scheduleOf);
+  const before = set.annotations[annotation]?.trim();
   const outcome = isOff
-    ? `${set.name} gets no more scheduled ${what}. The existing ones are kept.`
+    ? `${set.name} gets no more scheduled ${what}. The existing ${scheduleOf ? 'results' : 'ones'} are kept.`
     : `${set.name} gets ${what} on the schedule "${schedule}".`;
   return {
     guards: [],
     why: before ? `${outcome} Its current schedule is "${before}".` : outcome,
     notes: [
-      ...(isOff || isConsul ? [] : snapshotLimits(context, parsed)),
+      ...(isOff || isConsul || scheduleOf
+        ? []
+        : snapshotLimits(context, parsed)),
+      ...(scheduleOf && !isOff
+        ? [
+            `They run only if the app has scheduled ${copies}, and an administrator allows unattended tests.`,
+          ]
+        : []),
       ...(set.owner
         ? [
-            `The operator of ${set.owner.kind} ${set.owner.name} may remove this annotation, or replace the StatefulSet because of it. Prefer to set ${ANNOTATION_BACKUP_SCHEDULE} through that resource, or ask an administrator for a default schedule.`,
+            `The operator of ${set.owner.kind} ${set.owner.name} may remove this annotation, or replace the StatefulSet because of it. Prefer to set ${annotation} through that resource, or ask an administrator for a default schedule.`,
           ]
         : []),
     ],
     untouched: ['all other settings of the StatefulSet, its pods and its PVCs'],
     steps: () => [
       {
-        sentence: `Set the annotation ${ANNOTATION_BACKUP_SCHEDULE} to "${schedule}".`,
-        commands: [
-          annotateCommand(
-            set,
-            quote(`${ANNOTATION_BACKUP_SCHEDULE}=${schedule}`),
-          ),
-        ],
+        sentence: `Set the annotation ${annotation} to "${schedule}".`,
+        commands: [annotateCommand(set, quote(`${annotation}=${schedule}`))],
         expects: 'No pod restarts.',
-        action: { type: 'set-schedule', setUid: set.uid, schedule },
+        action: {
+          type: 'set-schedule',
+          setUid: set.uid,
+          schedule,
+          ...(scheduleOf && { scheduleOf }),
+        },
       },
     ],
   };
@@ -141,5 +151,6 @@ export const setSchedulePlanner = definePlanner('set-schedule', {
   needs: [],
   activity: 'Setting the schedule',
   plan: planSetSchedule,
-  result: (_run, { schedule }) => `The schedule is "${schedule}".`,
+  result: (_run, { schedule, scheduleOf }) =>
+    `The schedule${scheduleOf ? ' of restore tests' : ''} is "${schedule}".`,
 });

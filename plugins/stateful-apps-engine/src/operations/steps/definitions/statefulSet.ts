@@ -1,4 +1,4 @@
-import { ANNOTATION_BACKUP_SCHEDULE, replicaPod } from '../../../common';
+import { replicaPod, scheduleAnnotation } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { Effect, NEW_REVISION } from '../effects';
 import { recreatedManifest } from '../objects/manifests';
@@ -188,11 +188,11 @@ export const STATEFUL_SET_STEPS = {
     change: 'confirmed',
     rbac: ['patch statefulsets'],
     effects: none,
-    writes: ({ schedule }, { context: { set } }) => [
+    writes: (action, { context: { set } }) => [
       {
-        request: schedulePatch(set.name, schedule),
+        request: schedulePatch(set.name, action),
         toleratedBy: 'all',
-        inSource: `set the StatefulSet's annotation ${ANNOTATION_BACKUP_SCHEDULE} to "${schedule}". Otherwise a later deployment can revert it.`,
+        inSource: `set the StatefulSet's annotation ${scheduleAnnotation(action.scheduleOf)} to "${action.schedule}". Otherwise a later deployment can revert it.`,
       },
     ],
   },

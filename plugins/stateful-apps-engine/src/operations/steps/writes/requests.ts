@@ -1,6 +1,6 @@
 import {
   ANNOTATION_ACCEPTED_LOSS,
-  ANNOTATION_BACKUP_SCHEDULE,
+  scheduleAnnotation,
   DryRunRequest,
   LABEL_HELD,
   RawSet,
@@ -120,8 +120,11 @@ export function acceptedLossPatch(set: string, at: string): PatchRequest {
   return patchOf('statefulsets', set, { metadata: { annotations } });
 }
 
-export function schedulePatch(set: string, schedule: string): PatchRequest {
-  const annotations = { [ANNOTATION_BACKUP_SCHEDULE]: schedule };
+export function schedulePatch(
+  set: string,
+  { schedule, scheduleOf }: { schedule: string; scheduleOf?: 'restore-tests' },
+): PatchRequest {
+  const annotations = { [scheduleAnnotation(scheduleOf)]: schedule };
   return patchOf('statefulsets', set, { metadata: { annotations } });
 }
 
