@@ -269,6 +269,8 @@ export * from './operations/undoOf';
 /** @internal */
 export * from './remains';
 /** @internal */
+export * from './restoreTests/engines';
+/** @internal */
 export * from './restoreTests/TestEngine';
 /** @internal */
 export * from './setup/grantFix';

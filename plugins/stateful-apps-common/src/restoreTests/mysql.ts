@@ -1,0 +1,93 @@
+import { DATABASE_FUNCTIONS, readScript, scriptCommand } from './script';
+import { TestEngine } from './TestEngine';
+
+const SCRIPT = `
+damage='ERROR.*([Cc]orrupt|[Cc]hecksum mismatch|Tried to read|bytes should have been read|Tablespace is missing|Cannot read first page)'
+damage="$damage|^check: .*(Corrupt|Tablespace is missing|doesn't exist in engine|Incorrect (information|file format))"
+harmless='ERROR.*([Ee]ncrypt|[Kk]eyring|not currently loaded|page.size)|Unknown storage engine|^unclosed:'
+PATH=$PATH:/usr/sbin:/usr/libexec:/opt/bitnami/mariadb/sbin:/opt/bitnami/mariadb/bin:/opt/bitnami/mysql/bin
+program mariadbd mysqld; server=$found
+program mariadb mysql; client=$found
+
+holds_data() { any "$1/ibdata1" "$1/mysql.ibd" "$1/ib_logfile0" "$1/aria_log_control"; }
+locate "$@"
+require ./ibdata1
+[ ! -e ibdata2 ] || stop NotOpened 'The system tablespace has several files, whose sizes only the config has.'
+# Without its redo log, MySQL starts and has lost rows.
+require ./ib_logfile0 ./#innodb_redo/#ib_redo*[0-9]
+become ibdata1
+$as mkdir -p "$dir/#restore-test" 2>>"$log" || refused 1
+
+set -- --no-defaults --datadir="$dir" --socket="$scratch/s" --pid-file="$scratch/p" \\
+  --tmpdir="$dir/#restore-test" --skip-networking --skip-grant-tables --skip-slave-start \\
+  --innodb-buffer-pool-size=32M --innodb-buffer-pool-load-at-startup=OFF --performance-schema=OFF \\
+  --table-open-cache=200 --secure-file-priv="$dir/#restore-test" --myisam-recover-options=OFF --server-id=1
+[ "$($as id -u)" != 0 ] || set -- "$@" --user=root
+case $("$server" --no-defaults --version) in
+  *MariaDB*) set -- "$@" --aria-recover-options=OFF --aria-pagecache-buffer-size=16M ;;
+  *) set -- "$@" --loose-mysqlx=OFF --loose-skip-replica-start ;;
+esac
+# Crash recovery needs the binlog, to decide the transactions that were being committed.
+for index in *.index; do
+  case $index in *relay*) continue ;; esac
+  [ ! -f "$index" ] || set -- "$@" --log-bin="\${index%.index}"
+done
+
+ask() {
+  "$client" --no-defaults --socket="$scratch/s" --user=root --default-character-set=utf8mb4 \\
+    --batch --skip-column-names --binary-mode "$@"
+}
+answers() { [ -S "$scratch/s" ] && ask -e 'SELECT 1'; }
+serve answers "$server" "$@" || {
+  status=$?
+  logged 'MY-011087' || refused $status
+  serve answers "$server" "$@" --lower-case-table-names=1 || refused $?
+}
+# Recovery reports what it has repaired, such as a torn page.
+: >"$log"
+
+# CHECK TABLE skips the pages of BLOBs, which CHECKSUM TABLE reads.
+ask --raw >"$scratch/sql" 2>>"$log" <<'SQL' || client_failed $?
+SELECT CONCAT('CHECK TABLE ', name, ';',
+  IF(is_own, '', CONCAT('CHECKSUM TABLE ', name, '; SELECT ''rows'', COUNT(*) FROM ', name, ';')))
+FROM (
+  SELECT table_schema IN ('mysql', 'sys') AS is_own,
+    CONCAT('\`', REPLACE(table_schema, '\`', '\`\`'), '\`.\`', REPLACE(table_name, '\`', '\`\`'), '\`') AS name
+  FROM information_schema.tables
+  WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')
+    AND table_schema NOT IN ('information_schema', 'performance_schema')
+    AND NOT (table_schema = 'mysql' AND table_name IN ('general_log', 'slow_log'))
+) AS t;
+SQL
+ask <"$scratch/sql" >"$out" 2>"$scratch/error"
+status=$?
+
+tables=0 rows=0 unclosed= bad= tab=$(printf '\\t')
+while IFS=$tab read -r name value kind text; do
+  case $name/$value/$kind/$text in
+    rows/*//) tables=$((tables + 1)) rows=$((rows + value)) ;;
+    */check/warning/*'closed the table properly'*) unclosed=$name ;;
+    */check/status/OK | */check/note/* | */check/[Ww]arning/*) ;;
+    */check/* | */NULL//)
+      bad=1
+      # MyISAM is not safe in a crash, so a table that was open may only need a repair.
+      [ "$name" = "$unclosed" ] && echo "unclosed: $name $text" || echo "check: $name $text"
+      ;;
+  esac
+done <"$out" >>"$log"
+cat "$scratch/error" >>"$log"
+[ $status = 0 ] || client_failed $status
+# MariaDB returns wrong values from a damaged BLOB, and only logs that.
+[ -z "$bad" ] && ! logged "$damage" || refused 1
+finish Passed "tables=$tables rows=$rows open=$opened"
+`;
+
+/** MySQL and MariaDB, also under Galera. */
+export const MYSQL: TestEngine = {
+  name: 'MySQL',
+  apps: /^(mysql|mariadb|mariadb galera|galera)$/i,
+  memoryMiB: 512,
+  limit: 'Changed bytes in a MyISAM table can pass.',
+  command: paths => scriptCommand(paths, DATABASE_FUNCTIONS, SCRIPT),
+  read: end => readScript(end, 'tables', 'rows'),
+};
