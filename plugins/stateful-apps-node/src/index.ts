@@ -94,6 +94,7 @@ export { statefulAppsServiceRef } from './service/StatefulAppsHttpClient';
 export type {
   BackupsService,
   ListAppsQuery,
+  RestoreTestsService,
   StatefulAppsService,
 } from './service/StatefulAppsService';
 /** @internal */

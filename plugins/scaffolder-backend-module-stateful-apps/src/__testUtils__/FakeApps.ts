@@ -59,6 +59,7 @@ export class FakeApps implements Pick<
   createAnswer: Partial<CreateAppResult> = {};
   deleteAnswer: Partial<DeleteAppResult> = {};
   readonly backups = new FakeBackups();
+  readonly restoreTests = this.backups;
   readonly repairs = new FakeRepairs();
   readonly #exists = new Set<string>();
 

@@ -55,6 +55,29 @@ export class FakeBackups {
     return { ...backup.rehearsal };
   }
 
+  /** Overrides fields in the result of a restore test. */
+  testResult = {};
+
+  /** Stands for `restoreTests.start`. */
+  async start(_ref, request) {
+    const test = this.#start({ state: 'passed', ...this.testResult });
+    return Object.assign(test, {
+      request,
+      engine: 'postgresql',
+      copy: request.snapshot ?? 'newest',
+      reason: this.failure ?? 'It read 2 rows.',
+      counts: { rows: 2 },
+    });
+  }
+
+  /** Stands for `restoreTests.get`. */
+  async get(_ref, id) {
+    const test = this.started.find(each => each.id === id);
+    const seen = { ...test };
+    this.#end(test);
+    return seen;
+  }
+
   #start(success) {
     const job = { id: `job-${this.started.length + 1}`, state: 'running' };
     this.started.push(job);

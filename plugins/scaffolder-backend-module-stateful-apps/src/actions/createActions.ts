@@ -2,6 +2,7 @@ import { ActionDependencies } from './ActionDependencies';
 import { backupAction } from './backups/backupAction';
 import { rehearseAction } from './backups/rehearseAction';
 import { restoreAction } from './backups/restoreAction';
+import { restoreTestAction } from './backups/restoreTestAction';
 import { consulHealthAction } from './consulHealth';
 import { createConsulAction } from './createConsul';
 import { createNginxAction } from './createNginx';
@@ -30,5 +31,6 @@ export function createActions(dependencies: ActionDependencies) {
     backupAction,
     restoreAction,
     rehearseAction,
+    restoreTestAction,
   ].map(createActionFactory(dependencies));
 }

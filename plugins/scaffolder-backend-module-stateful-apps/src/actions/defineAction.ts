@@ -24,7 +24,13 @@ export interface ActionDefinition<TOutput extends JsonObject = any> {
   /** The inputs whose absence makes the action touch more. Any other blank input counts as absent. */
   refusesBlank?: string[] | ((given: JsonObject) => string[]);
   /** What messages call the run that the action starts or follows. Every error then says what became of it. */
-  run?: 'repair' | 'restore' | 'operation' | 'backup' | 'rehearsal';
+  run?:
+    | 'repair'
+    | 'restore'
+    | 'operation'
+    | 'backup'
+    | 'rehearsal'
+    | 'restore test';
   /** Adds the app's status and its next step to an error. */
   reportsStatus?: true;
   /** Published in a lenient form, so the handler validates its input. */

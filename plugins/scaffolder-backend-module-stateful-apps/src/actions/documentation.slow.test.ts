@@ -97,6 +97,13 @@ const EFFECTS = {
       expect((await app.backups()).map(it => it.rehearsal?.state)).toContain(
         'passed',
       ),
+  'restore-test':
+    async ({ app, stack }) =>
+    async () =>
+      expect(
+        (await stack.apps.restoreTests.list({ ref: app.ref }, stack.guest))
+          .items,
+      ).toMatchObject([{ test: { state: 'passed', trigger: 'manual' } }]),
   'consul:restore': async ({ app, stack, steps }) => {
     if (!steps.some(it => it.action.endsWith(':backup'))) {
       await app.write('blue');

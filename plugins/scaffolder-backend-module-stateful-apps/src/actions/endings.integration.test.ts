@@ -50,6 +50,7 @@ const ACTIONS = {
   'consul:rejoin': lossless('consul-ghost-peer', {}),
   'consul:backup': { start: 'create', read: 'getRun', isJob: true },
   'consul:rehearse': { start: 'rehearse', read: 'list', isJob: true },
+  'restore-test': { start: 'start', read: 'get', isJob: true },
 };
 
 describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {

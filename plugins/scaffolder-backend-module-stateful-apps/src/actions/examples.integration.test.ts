@@ -5,6 +5,7 @@ import {
   backupExamples,
   rehearseExamples,
   restoreExamples,
+  restoreTestExamples,
 } from './backups/examples';
 import { consulHealthExamples } from './consulHealth';
 import { createConsulExamples } from './createConsul';
@@ -33,6 +34,7 @@ describe('the examples of the actions', () => {
       ...backupExamples,
       ...restoreExamples,
       ...rehearseExamples,
+      ...restoreTestExamples,
     ].map(({ description, example }) => [description, example]),
   )('%s', async (_, example) => {
     const rig = createHealthyHarness('web');

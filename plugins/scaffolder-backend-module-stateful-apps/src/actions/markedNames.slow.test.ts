@@ -84,6 +84,7 @@ const WITHOUT_DATA = ['consul:create', 'nginx:create', 'delete'];
 const RUNS: Array<[string, () => object, typeof approveUpload?]> = [
   ['consul:backup', () => ({})],
   ['consul:rehearse', () => ({ backup: upload })],
+  ['restore-test', () => ({ snapshot: upload })],
   ['consul:restore', () => ({ backup: upload }), approveUpload],
   ['consul:health', () => ({})],
   ['consul:repair', () => ({})],

@@ -119,6 +119,21 @@ describe('statefulAppsServiceRef', () => {
     ]);
   });
 
+  it('calls the routes of restore tests', async () => {
+    const ref = { cluster: 'one', namespace: 'course', name: 'db' };
+    const before = requests.length;
+    await apps.restoreTests.start(ref, { ordinal: 1 }, { credentials });
+    await apps.restoreTests.get(ref, 't1', { credentials });
+    await apps.restoreTests.list({ ref, limit: 5 }, { credentials });
+    await apps.restoreTests.list({ since: '2026-01-01' }, { credentials });
+    expect(requests.slice(before).map(it => it.url)).toEqual([
+      '/apps/one/course/db/restore-tests',
+      '/apps/one/course/db/restore-tests/t1',
+      '/apps/one/course/db/restore-tests?limit=5',
+      '/restore-tests?since=2026-01-01',
+    ]);
+  });
+
   it('rejects with the error from the plugin', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'none' };
     await expect(apps.getApp(ref, { credentials })).rejects.toMatchObject({

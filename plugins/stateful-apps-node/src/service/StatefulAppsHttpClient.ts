@@ -78,6 +78,18 @@ function createHttpClient(deps: {
           path: { ...ref, id },
         }),
     },
+    restoreTests: {
+      start: (path, body, options) =>
+        api(options).json(`POST ${APP_PATH}/restore-tests`, { path, body }),
+      get: (ref, id, options) =>
+        api(options).json(`GET ${APP_PATH}/restore-tests/{id}`, {
+          path: { ...ref, id },
+        }),
+      list: ({ ref: path, ...query }, options) =>
+        path
+          ? api(options).json(`GET ${APP_PATH}/restore-tests`, { path, query })
+          : api(options).json('GET /restore-tests', { query }),
+    },
     listApps: (query, options) => api(options).json('GET /apps', { query }),
     getApp: async (path, options) =>
       wholeView(await api(options).json(`GET ${APP_PATH}`, { path })),

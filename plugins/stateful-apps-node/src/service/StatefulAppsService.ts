@@ -17,6 +17,7 @@ import {
   DescribedEntitiesView,
   HealthState,
   PreflightReport,
+  ProtectionState,
   KeySelection,
   Rehearsal,
   RepairApproval,
@@ -24,6 +25,10 @@ import {
   RepairRequest,
   RepairRun,
   RepairsView,
+  RestoreTest,
+  RestoreTestList,
+  RestoreTestRequest,
+  RestoreTestState,
 } from '@stateful-apps/backstage-plugin-common';
 
 /**
@@ -68,12 +73,38 @@ export interface BackupsService {
   ): Promise<Rehearsal>;
 }
 
+/** Restore tests. For a Consul app, they are its rehearsals. @public */
+export interface RestoreTestsService {
+  /** Starts a test and returns without waiting for it. */
+  start(
+    ref: AppRef,
+    request: RestoreTestRequest,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<RestoreTest>;
+
+  /** The current state of one test. */
+  get(
+    ref: AppRef,
+    id: string,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<RestoreTest>;
+
+  /** One page of the tests of one app, or of all that the caller may read, newest first. */
+  list(
+    query: { ref?: AppRef; since?: string; limit?: number; cursor?: string },
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<RestoreTestList>;
+}
+
 /** Filters for listing apps. An app must match every field, and any one value of a field. @public */
 export interface ListAppsQuery {
   cluster?: string[];
   namespace?: string[];
   kind?: AppKindName[];
   state?: HealthState[];
+  protection?: ProtectionState[];
+  /** An app with data and no copy to test counts as `never`. */
+  restoreTest?: RestoreTestState[];
   /** Text to find in the name, namespace, cluster or status message. */
   search?: string;
   /** Only the apps that this entity's annotations select. */
@@ -93,6 +124,9 @@ export interface ListAppsQuery {
 export interface StatefulAppsService {
   /** Backups of Consul apps. */
   readonly backups: BackupsService;
+
+  /** Tests that a copy restores. */
+  readonly restoreTests: RestoreTestsService;
 
   /** One page of apps, worst first. */
   listApps(

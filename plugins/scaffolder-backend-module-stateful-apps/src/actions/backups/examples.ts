@@ -21,6 +21,15 @@ export const rehearseExamples: TemplateExample[] = [
   }),
 ];
 
+export const restoreTestExamples: TemplateExample[] = [
+  createExample('Prove the newest snapshot of a database before a migration', {
+    action: 'stateful-apps:restore-test',
+    id: 'test',
+    name: 'Test the restore',
+    input: { ...app, name: 'postgres', requireDatabase: true },
+  }),
+];
+
 export const restoreExamples: TemplateExample[] = [
   createExample('Restore the last backup, after an operator approves', {
     action: 'stateful-apps:consul:restore',

@@ -90,7 +90,7 @@ export function defaultBackupId(ref: AppRef, backups: BackupsView): string {
   );
 }
 
-/** A backup run or a rehearsal. */
+/** A backup run, a rehearsal or a restore test. */
 interface Job {
   id: string;
   state: string;
@@ -99,8 +99,8 @@ interface Job {
 
 /**
  * Starts a job and waits for its end. A recovered or retried task follows the
- * job that it started before, and starts another only if that job failed or
- * is no longer known.
+ * job that it started before, and starts another only if that job failed, had
+ * no result or is no longer known.
  *
  * @throws Error if the job cannot be read or does not end in time.
  */
@@ -111,6 +111,8 @@ export async function runJob<TJob extends Job>(
     name: string;
     checkpoint: string;
     timeoutSeconds: number;
+    /** The sub-tab that shows the job. Default: `backups`. */
+    tab?: string;
     /** Takes no signal: a cancelled task must learn whether its job has started. */
     start(): Promise<TJob>;
     read(id: string, context: RepairContext): Promise<TJob | undefined>;
@@ -118,7 +120,8 @@ export async function runJob<TJob extends Job>(
   context: TaskContext,
 ): Promise<TJob> {
   const { appUrl, ctx, clock, logger, tracker } = context;
-  const path = appLink(ref, undefined, new URLSearchParams({ tab: 'backups' }));
+  const { tab = 'backups' } = job;
+  const path = appLink(ref, undefined, new URLSearchParams({ tab }));
   const read = (id: string) =>
     tracker.read(async signal => {
       tracker.set('unknown', path);
@@ -141,7 +144,7 @@ export async function runJob<TJob extends Job>(
   });
   if (!isNew) {
     const earlier = await read(id);
-    if (!earlier || earlier.state === 'failed') {
+    if (!earlier || ['failed', 'not-tested'].includes(earlier.state)) {
       tracker.set('not-started');
       const checkpoint = `${job.checkpoint}.after.${id}`;
       return runJob(ref, { ...job, checkpoint }, context);
