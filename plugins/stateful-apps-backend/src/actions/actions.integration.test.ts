@@ -149,6 +149,56 @@ describe('the actions', () => {
     expect(one.output.problems).toEqual([]);
   });
 
+  it('answer in one call which apps are not protected, or were never tested', async () => {
+    const { output } = await invoke('list-stateful-apps', { unproven: true });
+    expect(output.apps).toMatchObject(
+      ['far', 'web'].map(name => ({
+        name,
+        protection: { state: 'unprotected', reason: expect.any(String) },
+        restoreTest: { state: 'never' },
+      })),
+    );
+  });
+
+  it.each([
+    [{ protection: 'unprotected' }, ['far', 'web']],
+    [{ protection: 'protected' }, []],
+    [{ search: 'Unprotected' }, ['far', 'web']],
+    [{ restoreTest: 'never' }, ['far', 'web']],
+    [{ restoreTest: 'passed' }, []],
+    [{ mine: true }, []],
+  ])('list for %j the apps %j', async (filter, names) => {
+    const { output } = await invoke('list-stateful-apps', filter);
+    expect(output.apps.map((it: any) => it.name)).toEqual(names);
+  });
+
+  it('refuse a filter that they do not know', async () => {
+    const { status, message } = await invoke('list-stateful-apps', {
+      protected: false,
+    });
+    expect([status, message]).toEqual([
+      400,
+      expect.stringContaining('protected'),
+    ]);
+  });
+
+  it('say what the page says of one app', async () => {
+    const ref = { cluster: 'one', namespace: 'course', name: 'web' };
+    const listed = await invoke('list-stateful-apps', { search: 'course/web' });
+    const got = await invoke('get-stateful-app', ref);
+    for (const app of [listed.output.apps[0], got.output]) {
+      expect(app).toMatchObject({
+        status: 'pods-ready',
+        protection: { state: 'unprotected' },
+      });
+    }
+    const far = { cluster: 'one', namespace: 'b', name: 'far' };
+    const { output } = await invoke('explain-stateful-app', far);
+    expect(output.explanation).toMatch(
+      /\nProtection:\n- unprotected: .*\n- Restore test never: /,
+    );
+  });
+
   it('get one app as data, with only the declared fields', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'web' };
     const { output } = await invoke('get-stateful-app', ref);

@@ -26,42 +26,44 @@ Go ahead only if gate.decision is proceed. A drain keeps the node's disks: befor
     attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z =>
-        z.object({
-          cluster: appRefShape(z).cluster,
-          type: z
-            .enum(['drain-node', 'lose-node', 'replace-nodes', 'zone-outage'])
-            .describe('The scenario'),
-          node: z
-            .string()
-            .optional()
-            .describe(
-              'Required for drain-node and lose-node. For replace-nodes: one node, instead of nodeSelector',
-            ),
-          zone: z.string().optional().describe('Required for zone-outage'),
-          nodeSelector: z
-            .string()
-            .optional()
-            .describe(
-              'For replace-nodes: a label selector, as for kubectl -l. Default: all nodes',
-            ),
-          accept: z
-            .array(z.string())
-            .optional()
-            .describe(
-              'The findings that do not stop the gate, each as it begins, such as shop/web=down',
-            ),
-          limit: z.coerce
-            .number()
-            .int()
-            .min(1)
-            .max(200)
-            .optional()
-            .describe('Maximum number of apps. Default: 50'),
-          cursor: z
-            .string()
-            .optional()
-            .describe('The nextCursor of the previous page'),
-        }),
+        z
+          .object({
+            cluster: appRefShape(z).cluster,
+            type: z
+              .enum(['drain-node', 'lose-node', 'replace-nodes', 'zone-outage'])
+              .describe('The scenario'),
+            node: z
+              .string()
+              .optional()
+              .describe(
+                'Required for drain-node and lose-node. For replace-nodes: one node, instead of nodeSelector',
+              ),
+            zone: z.string().optional().describe('Required for zone-outage'),
+            nodeSelector: z
+              .string()
+              .optional()
+              .describe(
+                'For replace-nodes: a label selector, as for kubectl -l. Default: all nodes',
+              ),
+            accept: z
+              .array(z.string())
+              .optional()
+              .describe(
+                'The findings that do not stop the gate, each as it begins, such as shop/web=down',
+              ),
+            limit: z.coerce
+              .number()
+              .int()
+              .min(1)
+              .max(200)
+              .optional()
+              .describe('Maximum number of apps. Default: 50'),
+            cursor: z
+              .string()
+              .optional()
+              .describe('The nextCursor of the previous page'),
+          })
+          .strict(),
       output: z => {
         const impact = z.object({
           harm: z

@@ -1,6 +1,12 @@
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppCalls } from '../apps/routes';
 import { ActionsRegistryService } from '../context/actionsRegistry';
-import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
+import {
+  appRefShape,
+  READ_ONLY_ATTRIBUTES,
+  shownOf,
+  shownShape,
+} from './shared';
 
 /** The action `get-stateful-app`. */
 export function registerGetApp(
@@ -10,7 +16,7 @@ export function registerGetApp(
   registry.register({
     name: 'get-stateful-app',
     title: 'Get Stateful App',
-    description: `Gets one StatefulSet as structured data: its state, its quorum, and each replica with its pod, node, volumes and Consul member.
+    description: `Gets one StatefulSet as structured data: its state, its protection, its last restore test, its quorum, and each replica with its pod, node, volumes and Consul member.
 
 ## When to use
 - To read specific facts about one app, for example which server is the leader or which node runs a pod.
@@ -22,6 +28,7 @@ export function registerGetApp(
         z.object({
           kind: z.string().describe('consul, web or other'),
           asOf: z.string().describe('Timestamp of the data, ISO 8601'),
+          ...shownShape(z),
           verdict: z.object({
             state: z
               .string()
@@ -102,8 +109,9 @@ export function registerGetApp(
       },
     ],
     // The output schema strips the view's other fields.
-    action: async ({ input, credentials }) => ({
-      output: await calls.getApp({ ref: input }, { credentials }),
-    }),
+    async action({ input, credentials }) {
+      const view = await calls.getApp({ ref: input }, { credentials });
+      return { output: { ...view, ...shownOf(summarizeApp(view)) } };
+    },
   });
 }

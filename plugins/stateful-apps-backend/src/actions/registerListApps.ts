@@ -2,10 +2,12 @@ import {
   AppListView,
   HEALTH_STATES,
   parseAppId,
+  PROTECTION_STATES,
+  RESTORE_TEST_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppCalls } from '../apps/routes';
 import { ActionsRegistryService } from '../context/actionsRegistry';
-import { READ_ONLY_ATTRIBUTES } from './shared';
+import { READ_ONLY_ATTRIBUTES, shownOf, shownShape } from './shared';
 
 /** The clusters whose apps may be missing, so that an empty list does not read as healthy. */
 function describeUnread({ clusters }: AppListView, asked?: string): string[] {
@@ -29,48 +31,70 @@ export function registerListApps(
   registry.register({
     name: 'list-stateful-apps',
     title: 'List Stateful Apps',
-    description: `Lists the StatefulSets of all Kubernetes clusters with their states, worst first.
+    description: `Lists the StatefulSets of all Kubernetes clusters with their states, their protection and their last restore test, worst first.
 
 ## When to use
 - To find out which Consul clusters, web servers or other stateful apps exist, or which of them require action.
+- To find the apps whose data is not protected, or whose restore was never tested: set \`unproven\`, and \`mine\` for the user's own.
 - To find the cluster, namespace and name that \`get-stateful-app\` and \`explain-stateful-app\` require.
 
 An app must match all filters. Only apps that the caller may read are listed.`,
     attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z =>
-        z.object({
-          state: z
-            .enum(['healthy', 'healing', 'unknown', 'needs-person'])
-            .optional()
-            .describe('Only apps in this state'),
-          cluster: z.string().optional().describe('Name of a cluster'),
-          namespace: z.string().optional().describe('Name of a namespace'),
-          search: z
-            .string()
-            .max(100)
-            .optional()
-            .describe(
-              'Part of a name, namespace, cluster or status message, or the name of a pod, PVC or PersistentVolume',
-            ),
-          entityRef: z
-            .string()
-            .optional()
-            .describe(
-              'Only apps of this catalog entity, for example component:default/consul',
-            ),
-          limit: z.coerce
-            .number()
-            .int()
-            .min(1)
-            .max(200)
-            .default(50)
-            .describe('Maximum number of apps'),
-          cursor: z
-            .string()
-            .optional()
-            .describe('The nextCursor of the previous page'),
-        }),
+        z
+          .object({
+            state: z
+              .enum(['healthy', 'healing', 'unknown', 'needs-person'])
+              .optional()
+              .describe('Only apps in this state'),
+            protection: z
+              .enum(PROTECTION_STATES)
+              .optional()
+              .describe('Only apps in this protection state'),
+            restoreTest: z
+              .enum(RESTORE_TEST_STATES)
+              .optional()
+              .describe('Only apps whose restore test has this state'),
+            unproven: z
+              .boolean()
+              .optional()
+              .describe(
+                'Only apps with data that are not protected, or whose restore test failed, had no result or never ran',
+              ),
+            mine: z
+              .boolean()
+              .optional()
+              .describe('Only apps that the user owns'),
+            cluster: z.string().optional().describe('Name of a cluster'),
+            namespace: z.string().optional().describe('Name of a namespace'),
+            search: z
+              .string()
+              .max(100)
+              .optional()
+              .describe(
+                'Part of a name, namespace, cluster or status message, or the name of a pod, PVC or PersistentVolume',
+              ),
+            entityRef: z
+              .string()
+              .optional()
+              .describe(
+                'Only apps of this catalog entity, for example component:default/consul',
+              ),
+            limit: z.coerce
+              .number()
+              .int()
+              .min(1)
+              .max(200)
+              .default(50)
+              .describe('Maximum number of apps'),
+            cursor: z
+              .string()
+              .optional()
+              .describe('The nextCursor of the previous page'),
+          })
+          // An ignored filter would return every app as a match.
+          .strict(),
       output: z =>
         z.object({
           apps: z.array(
@@ -80,6 +104,7 @@ An app must match all filters. Only apps that the caller may read are listed.`,
               name: z.string(),
               kind: z.string().describe('consul, web or other'),
               state: z.string().describe(`One of ${HEALTH_STATES.join(', ')}`),
+              ...shownShape(z),
               checked: z
                 .string()
                 .optional()
@@ -121,7 +146,8 @@ An app must match all filters. Only apps that the caller may read are listed.`,
       },
     ],
     async action({ input, credentials }) {
-      const { state, cluster, namespace, ...rest } = input;
+      const { state, protection, restoreTest, cluster, namespace, ...rest } =
+        input;
       const place = {
         clusters: cluster ? [cluster] : undefined,
         namespaces: namespace ? [namespace] : undefined,
@@ -130,6 +156,8 @@ An app must match all filters. Only apps that the caller may read are listed.`,
         {
           ...rest,
           states: state && [state],
+          protection: protection && [protection],
+          restoreTest: restoreTest && [restoreTest],
           ...place,
         },
         { credentials },
@@ -148,9 +176,10 @@ An app must match all filters. Only apps that the caller may read are listed.`,
         .join(' of ');
       return {
         output: {
-          apps: list.items.map(({ id, ...row }) => ({
-            ...parseAppId(id),
+          apps: list.items.map(row => ({
+            ...parseAppId(row.id),
             ...row,
+            ...shownOf(row),
           })),
           total: list.total,
           ...(list.nextCursor && { nextCursor: list.nextCursor }),

@@ -1,6 +1,12 @@
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
-import { countStates, matchesQuery, pageOfRows } from './query';
+import { makeView } from '../__testUtils__/makeView';
+import {
+  countRestoreTests,
+  countStates,
+  matchesQuery,
+  pageOfRows,
+} from './query';
 
 describe('the search', () => {
   const view = assessApp(loadFixture('consul-persistent-healthy'), 1);
@@ -47,5 +53,47 @@ it('counts the healthy apps that are filling up', () => {
   expect(countStates([row, { ...row, isFilling: true }])).toMatchObject({
     counts: { healthy: 2 },
     filling: 1,
+  });
+});
+
+describe('restore tests', () => {
+  const records = Object.entries({
+    passed: { state: 'protected', test: { state: 'passed' } },
+    readable: { state: 'protected', test: { state: 'readable' } },
+    local: { state: 'local', test: { state: 'passed' } },
+    untried: { state: 'protected', test: { state: 'not-tested' } },
+    velero: { state: 'protected' },
+    cache: { state: 'no-data' },
+  }).map(([name, protection]) => {
+    const view = makeView({ name, protection });
+    return { view, summary: summarizeApp(view) };
+  });
+
+  it.each([
+    [{ unproven: true }, ['local', 'untried', 'velero']],
+    [{ restoreTest: ['never'] }, ['velero']],
+    [{ restoreTest: ['passed'] }, ['passed', 'local']],
+  ])('select for %j the apps %j', (query, names) => {
+    const matching = records.filter(it => matchesQuery(it, query, 0));
+    expect(matching.map(it => it.view.ref.name)).toEqual(names);
+  });
+
+  it('are counted for the apps with data', () => {
+    expect(countRestoreTests(records.map(it => it.summary))).toEqual({
+      restoreTests: {
+        failed: 0,
+        never: 1,
+        'not-tested': 1,
+        readable: 1,
+        passed: 2,
+      },
+    });
+  });
+
+  it('have no details in a summary', () => {
+    const brief = { state: 'passed', reason: 'Why', testedAt: 'then' };
+    const test = { ...brief, last: { id: 'a' }, nextAt: 'soon' };
+    const view = makeView({ protection: { state: 'protected', test } });
+    expect(summarizeApp(view).protection.test).toEqual(brief);
   });
 });

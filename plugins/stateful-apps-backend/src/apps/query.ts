@@ -111,6 +111,7 @@ export function matchesQuery(
   return (
     text.toLowerCase().includes(search) ||
     hasObjectNamed(view, search) ||
+    summary.protection?.state === search ||
     (view.adviceReasons ?? []).some(it => it.toLowerCase() === search)
   );
 }

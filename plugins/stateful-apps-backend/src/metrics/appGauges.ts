@@ -4,6 +4,7 @@ import {
   HEALTH_STATES,
   HealthState,
   ProtectionState,
+  RestoreTestState,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   StatefulSetFacts,
@@ -36,6 +37,15 @@ const PROTECTION_VALUES: Record<ProtectionState, number | undefined> = {
   unprotected: 1,
   failing: 2,
   local: 3,
+};
+
+/** The worst is highest, and only a database's pass is 0. */
+const TEST_VALUES: Record<RestoreTestState, number> = {
+  passed: 0,
+  readable: 1,
+  'not-tested': 2,
+  never: 3,
+  failed: 4,
 };
 
 export interface AppSources {
@@ -184,7 +194,7 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.restore.age_seconds',
       description:
-        'Time since a restore was last tried. The kind is restore, rehearsal or copy, or never with the value -1.',
+        'Time since a restore was last tried. The kind is restore or rehearsal, or never with the value -1.',
       unit: 's',
       read: () =>
         perApp(
@@ -198,6 +208,28 @@ export function appGauges(sources: AppSources): Gauge[] {
             kind: view.protection?.lastRestore?.kind ?? 'never',
           }),
         ),
+    },
+    {
+      name: 'stateful_apps.restore_test.state',
+      description:
+        '0 for Passed, 1 for Files readable, 2 for Not tested, 3 for Never tested, 4 for Failed. -1 without a copy to test.',
+      read: () =>
+        perApp(record => {
+          const { test } = record.view.protection ?? {};
+          return test ? TEST_VALUES[test.state] : ifSaved(record);
+        }),
+    },
+    {
+      name: 'stateful_apps.restore_test.age_seconds',
+      description:
+        'Time since the test that gives the app its restore test state. -1 without one.',
+      unit: 's',
+      read: () =>
+        perApp(record => {
+          const { test } = record.view.protection ?? {};
+          if (!test?.testedAt) return test ? NO_VALUE : ifSaved(record);
+          return Math.max(0, clock.now() - Date.parse(test.testedAt)) / 1000;
+        }),
     },
   ];
 }

@@ -7,7 +7,10 @@ import { ADMIN_RULES } from '@stateful-apps/engine/notifications';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
-import { BackupStatuses, KnownStatus } from '../protection/scheduler/BackupStatuses';
+import {
+  BackupStatuses,
+  KnownStatus,
+} from '../protection/scheduler/BackupStatuses';
 import { readBackupSettings } from '../protection/settings';
 import { readSnapshotSettings } from '../protection/snapshotSettings';
 import { isoTime } from '../lib/clock';
@@ -79,7 +82,7 @@ it('counts a failing schedule as a problem for administrators, until it is known
 
 it.each([
   [undefined, -1, 'never'],
-  [{ kind: 'copy', triedAt: lastAt }, 3600, 'copy'],
+  [{ kind: 'restore', triedAt: lastAt }, 3600, 'restore'],
 ])(
   'exports the schedule, and the last restore %j',
   (lastRestore, age, kind) => {
@@ -100,3 +103,17 @@ it.each([
     ]);
   },
 );
+
+it.each([
+  [{ state: 'passed', testedAt: lastAt }, [0, 3600]],
+  [{ state: 'readable', testedAt: lastAt }, [1, 3600]],
+  [{ state: 'never' }, [3, -1]],
+  [{ state: 'failed', testedAt: lastAt }, [4, 3600]],
+])('exports the restore test %j', (test, values) => {
+  const view = { ...makeView({}), protection: { test } };
+  const store = { records: () => [{ view }] };
+  const samples = appGauges({ store, clock } as any)
+    .filter(it => it.name.includes('.restore_test.'))
+    .flatMap(it => it.read());
+  expect(samples.map(([value]) => value)).toEqual(values);
+});

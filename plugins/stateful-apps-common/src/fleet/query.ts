@@ -2,6 +2,7 @@ import {
   AppSummary,
   decodeIdentityStates,
   HEALTH_STATES,
+  HealthState,
   parseAppId,
   PROTECTION_STATES,
   Protection,
@@ -63,6 +64,19 @@ export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
     return false;
   if (backup?.state !== 'ok' || !backup.lastAt) return true;
   return nowMs - Date.parse(backup.lastAt) > RECENT_BACKUP_MS;
+}
+
+/** The status that the pages show. Their Healthy says more than the state `healthy`, so exports use this. */
+export function shownStatus({
+  state,
+  checked,
+  isFilling,
+  identities,
+}: AppSummary): HealthState | 'stopped' | 'filling-up' | 'pods-ready' {
+  if (state !== 'healthy') return state;
+  if (identities === '') return 'stopped';
+  if (isFilling) return 'filling-up';
+  return checked === 'pods' ? 'pods-ready' : state;
 }
 
 /** The state of an app's restore tests. Data without a copy to test was never tested. `undefined` without data. */

@@ -3,6 +3,7 @@ import {
   AppView,
   formatAppName,
   HealthState,
+  restoreTestStateOf,
   TimelineEntry,
 } from '../common';
 import { describePodsOnly } from '../status/checked';
@@ -23,7 +24,7 @@ const STATES: Record<HealthState, string> = {
 };
 
 /**
- * An app's status, evidence, next step, recent events and recommendations as
+ * An app's status, evidence, next step, protection, recent events and recommendations as
  * plain text, for readers without the UI.
  */
 export function explainApp({ view, advice, timeline }: ExplainedApp): string {
@@ -48,6 +49,7 @@ export function explainApp({ view, advice, timeline }: ExplainedApp): string {
       'Replicas',
       identities.map(it => `${it.name} (${label(it.state)}): ${it.sentence}`),
     ),
+    ...section('Protection', describeProtection(view)),
     ...section(
       'Recent events',
       timeline.map(it => `${it.at} ${it.sentence}`),
@@ -63,6 +65,21 @@ export function explainApp({ view, advice, timeline }: ExplainedApp): string {
       ...advice.notChecked.map(({ why }) => why),
     ]),
   ].join('\n');
+}
+
+function describeProtection({ protection }: AppView): string[] {
+  if (!protection) return [];
+  const { state, reason, test } = protection;
+  const testState = restoreTestStateOf(protection);
+  const tested = test?.testedAt ? ` (${test.testedAt})` : '';
+  return [
+    `${state}: ${reason}`,
+    ...(testState
+      ? [
+          `Restore test ${testState}${tested}: ${test?.reason ?? 'The app has no copy that this plugin can test.'}`,
+        ]
+      : []),
+  ];
 }
 
 function section(title: string, lines: string[]): string[] {

@@ -23,7 +23,7 @@ it('exports the schedule, the newest copy and the last restore', async () => {
     isStated: true,
     schedule: { text: '5m', intervalSeconds: 3600, nextAt: 'next' },
     newestAt: 'newest',
-    lastRestore: { kind: 'copy', triedAt: 'tried' },
+    lastRestore: { kind: 'restore', triedAt: 'tried' },
   };
   const items = [protection, {}].map(it => ({ id: 'c/n/a', protection: it }));
   const csv = await fleetCsv({ listApps: async () => ({ items }) }, {});
@@ -31,10 +31,52 @@ it('exports the schedule, the newest copy and the last restore', async () => {
     csv
       .trim()
       .split('\r\n')
-      .map(it => it.replaceAll('"', '').split(',').slice(-8).join()),
+      .map(it => it.replaceAll('"', '').split(',').slice(-11, -3).join()),
   ).toEqual([
     'schedule,intervalSeconds,nextRun,newestCopy,lastRestore,lastRestoreKind,protectionCode,protectionIsStated',
-    '5m,3600,next,newest,tried,copy,Covered,true',
+    '5m,3600,next,newest,tried,restore,Covered,true',
     ',,,,never,,,',
   ]);
+});
+
+/** Some columns of each app's line. */
+async function exported(apps: object[], columns: string[]) {
+  const items = apps.map(it => ({ id: 'c/n/a', ...it }));
+  const csv = await fleetCsv({ listApps: async () => ({ items }) }, {});
+  const [header, ...rows] = csv
+    .trim()
+    .split('\r\n')
+    .map(it => it.replaceAll('"', '').split(','));
+  return rows.map(row => columns.map(it => row[header.indexOf(it)]).join());
+}
+
+it('calls an app healthy only if the page does', async () => {
+  const app = {
+    state: 'healthy',
+    identities: 'h',
+    details: { reason: 'Healthy' },
+  };
+  const apps = [
+    app,
+    { ...app, checked: 'pods' },
+    { ...app, identities: '', details: { reason: 'ScaledToZero' } },
+    { ...app, isFilling: true, details: { reason: 'VolumeFilling' } },
+  ];
+  expect(await exported(apps, ['state', 'reason'])).toEqual([
+    'healthy,',
+    'pods-ready,',
+    'stopped,ScaledToZero',
+    'filling-up,VolumeFilling',
+  ]);
+});
+
+it('exports the restore test, and readable files as no pass', async () => {
+  const test = { state: 'readable', reason: 'Why', testedAt: 'then' };
+  const apps = [{ test }, { state: 'unprotected' }, { state: 'no-data' }];
+  expect(
+    await exported(
+      apps.map(protection => ({ protection })),
+      ['restoreTest', 'restoreTestReason', 'restoreTestedAt'],
+    ),
+  ).toEqual(['readable,Why,then', 'never,,', ',,']);
 });

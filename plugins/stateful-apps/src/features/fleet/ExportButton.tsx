@@ -1,18 +1,12 @@
 import { useApi } from '@backstage/core-plugin-api';
-import Box from '@material-ui/core/Box';
-import Alert from '@material-ui/lab/Alert';
+import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppListView,
-  AppSummary,
-  parseAppId,
-} from '@stateful-apps/backstage-plugin-common';
-import useAsyncFn from 'react-use/esm/useAsyncFn';
-import { errorMessage } from '../../api/errors';
+  restoreTestStateOf,
+  shownStatus,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api/StatefulAppsApi';
-import { saveFile } from '../../components/saveFile';
-import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
+import { CsvButton, csvOf } from './CsvButton';
 import { FleetFilters } from './useFleetFilters';
 
 /** The headers are not translated, because scripts read them. */
@@ -21,8 +15,10 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   namespace: it => parseAppId(it.id).namespace,
   name: it => parseAppId(it.id).name,
   kind: it => it.provider ?? it.kind,
-  state: it => it.state,
-  reason: it => it.details?.reason,
+  state: shownStatus,
+  // Only the state may call an app healthy.
+  reason: ({ details }) =>
+    details?.reason === 'Healthy' ? '' : details?.reason,
   message: it => it.sentence,
   since: it => it.since ?? it.changedAt,
   readyReplicas: it => it.details?.readyReplicas,
@@ -50,43 +46,27 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   lastRestoreKind: it => it.protection?.lastRestore?.kind,
   protectionCode: it => it.protection?.code,
   protectionIsStated: it => it.protection?.isStated,
+  restoreTest: ({ protection }) => protection && restoreTestStateOf(protection),
+  restoreTestReason: it => it.protection?.test?.reason,
+  restoreTestedAt: it => it.protection?.test?.testedAt,
 };
 
-/** A spreadsheet runs a cell that starts like a formula, even a quoted one. Some locales also start a cell at a semicolon. */
-function cellOf(value: unknown): string {
-  const text = [value ?? []]
-    .flat()
-    .join(' ')
-    .replace(/(^|[;\t\r\n])(?=[\s"]*[-=+@＝＋－＠])/g, "$1'");
-  return `"${text.replaceAll('"', '""')}"`;
-}
-
-/** All pages of a list as CSV. The byte order mark makes Excel read it as UTF-8. */
-export async function fleetCsv(
+/** The apps that match the filters. */
+export function fleetCsv(
   api: Pick<StatefulAppsApi, 'listApps'>,
   filters: FleetFilters,
 ): Promise<string> {
-  const lines = [Object.keys(COLUMNS).join()];
-  let cursor: string | undefined;
-  do {
-    // In any other order, an app that changes between two pages could be skipped.
-    const page: AppListView = await api.listApps({
+  // In any other order, an app that changes between two pages could be skipped.
+  return csvOf(COLUMNS, cursor =>
+    api.listApps({
       ...filters,
       sort: 'name',
       order: 'asc',
       details: true,
       limit: 200,
       cursor,
-    });
-    for (const app of page.items)
-      lines.push(
-        Object.values(COLUMNS)
-          .map(read => cellOf(read(app)))
-          .join(),
-      );
-    cursor = page.nextCursor;
-  } while (cursor);
-  return `\uFEFF${lines.join('\r\n')}\r\n`;
+    }),
+  );
 }
 
 /** Saves the apps that match the filters. */
@@ -99,26 +79,11 @@ export function ExportButton({
 }) {
   const api = useApi(statefulAppsApiRef);
   const t = useText();
-  const [{ loading, error }, save] = useAsyncFn(
-    async () =>
-      saveFile(
-        `stateful-apps${isIncomplete ? '-incomplete' : ''}.csv`,
-        new Blob([await fleetCsv(api, filters)], { type: 'text/csv' }),
-      ),
-    [api, filters, isIncomplete],
-  );
   return (
-    <Box ml={2}>
-      <TextButton disabled={loading} onClick={save}>
-        {t('fleet.export')}
-      </TextButton>
-      {error && (
-        <Alert severity="error">
-          {t('fleet.exportFailed', {
-            message: visibleText(errorMessage(error)),
-          })}
-        </Alert>
-      )}
-    </Box>
+    <CsvButton
+      label={t('fleet.export')}
+      file={`stateful-apps${isIncomplete ? '-incomplete' : ''}.csv`}
+      load={() => fleetCsv(api, filters)}
+    />
   );
 }
