@@ -76,6 +76,8 @@ export default async function start(args) {
     backendPort,
     databaseFolder,
     clusters,
+    // A real cluster gets no pod that its user did not ask for.
+    testsRestores: !contexts,
   });
   say('starting backend and app');
   const quiet = !options.verbose;

@@ -113,7 +113,9 @@ function validate(cluster, others) {
       }. Choose another with --name.`,
     );
   }
-  const extension = features.find(it => ['snapshots', 'volumes'].includes(it));
+  const extension = features.find(it =>
+    ['snapshots', 'restore-tests', 'volumes'].includes(it),
+  );
   if (extension && !features.includes('repair')) {
     refuse(
       `The feature ${extension} extends repair. Add repair to --features.`,

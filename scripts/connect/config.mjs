@@ -143,6 +143,9 @@ export function buildConfig(all, backstage) {
       snapshots: clusters.some(it => it.features.includes('snapshots'))
         ? { enabled }
         : undefined,
+      restoreTests: clusters.some(it => it.features.includes('restore-tests'))
+        ? { unattended: enabled }
+        : undefined,
       velero: veleroSection(clusters),
     },
     ...(setsPermissions && { permission: { enabled: true } }),

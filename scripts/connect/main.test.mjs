@@ -52,6 +52,17 @@ test('enables scheduled snapshots only as their own feature', t => {
   });
 });
 
+test('allows unattended restore tests only as their own feature', t => {
+  const { connect } = setUp(t);
+  const testsOf = options =>
+    parseAllDocuments(connect(options).stdout).at(-1).toJS().statefulApps
+      .restoreTests;
+  assert.equal(testsOf(`${ALL} --features snapshots`), undefined);
+  assert.deepEqual(testsOf(`${ALL} --features restore-tests`), {
+    unattended: true,
+  });
+});
+
 test('offers Velero, and grants reading it only in its namespace', t => {
   const { cluster, config, connect } = setUp(t);
   cluster.edit(objects => [

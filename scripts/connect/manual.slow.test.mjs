@@ -64,6 +64,7 @@ test("the manual's commands work in its order, and none drops a feature or a nam
     'backups',
     'create',
     'repair',
+    'restore-tests',
     'snapshots',
     'velero',
     'volumes',

@@ -122,6 +122,19 @@ function mergeNote(backstage, { manual, omitted }) {
     .join(' ');
 }
 
+/** Some features have one switch for all clusters. */
+function sharedNote({ clusters }, feature, effect) {
+  const unasked = clusters.filter(
+    ({ features }) =>
+      features.includes('repair') && !features.includes(feature),
+  );
+  return (
+    unasked.length > 0 &&
+    clusters.some(it => it.features.includes(feature)) &&
+    `Warning: the feature ${feature} applies to every cluster with repairs, so apps in ${unasked.map(it => it.name).join(', ')} ${effect} too.`
+  );
+}
+
 /** Without `--add`, `--features` replaces the saved list. */
 function droppedNote({ name, features }, previous) {
   const dropped = previous?.features.filter(it => !features.includes(it));
@@ -145,15 +158,10 @@ export function notesFor({
 }) {
   const has = feature => cluster.features.includes(feature);
   const formerHome = previous?.serviceAccountNamespace;
-  const unasked = all.clusters.filter(
-    ({ features }) =>
-      features.includes('repair') && !features.includes('snapshots'),
-  );
   return [
     droppedNote(cluster, previous),
-    unasked.length > 0 &&
-      all.clusters.some(it => it.features.includes('snapshots')) &&
-      `Warning: the feature snapshots applies to every cluster with repairs, so apps in ${unasked.map(it => it.name).join(', ')} can get a schedule too.`,
+    sharedNote(all, 'snapshots', 'can get a schedule'),
+    sharedNote(all, 'restore-tests', 'are tested'),
     has('volumes') &&
       "Warning: the feature volumes lets the repair ServiceAccount change every PersistentVolume. Its token's holder can take any tenant's volume.",
     saved.keys?.backups &&

@@ -19,8 +19,8 @@ Options that you omit keep their saved values.
   --health-namespaces <list>   where apps are only probed, without a write role
   --[no-]read-all         shows the apps of all namespaces; default with patterns
   --add                   adds to the saved lists
-  --features <list>       create, repair, backups, snapshots, volumes, velero,
-                          or none (default)
+  --features <list>       create, repair, backups, snapshots, restore-tests,
+                          volumes, velero, or none (default)
   --velero-namespace <name>    where Velero runs; default: velero
   --creators <list>       who may create apps: <group>, <group>=<namespace>,
                           * for all users, or none (default: administrators)
@@ -60,6 +60,7 @@ const FEATURES = [
   'repair',
   'backups',
   'snapshots',
+  'restore-tests',
   'volumes',
   'velero',
 ];
@@ -68,6 +69,8 @@ const SYNONYMS = new Map([
   ['repairs', 'repair'],
   ['backup', 'backups'],
   ['snapshot', 'snapshots'],
+  ['restore-test', 'restore-tests'],
+  ['restoretests', 'restore-tests'],
   ['volume', 'volumes'],
 ]);
 

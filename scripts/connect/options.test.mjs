@@ -74,6 +74,7 @@ for (const [args, message] of [
   ['--features=', /--features is empty/],
   ['--features=,', /--features is empty/],
   ['--features=volumes', /Add repair/],
+  ['--features=restore-tests', /restore-tests extends repair/],
   ['--features=snapshot', /snapshots extends repair/],
   ['--app-secrets', /Add create/],
   ['--chart-secrets=shop', /Add repair/],

@@ -33,7 +33,7 @@ export const MODULE_OFFERS = {
 
 const CONNECT = `Connect each cluster. Without --apply, the command only prints. Omit --features to only view apps.
 
-  node dist-packages/connect.mjs --context <context> --admin-groups <group> --read-all --namespaces <namespace>,<namespace> --namespace-owners <namespace>=<group> --features repair,backups,snapshots --backup-store <absolute directory or s3://bucket> --apply`;
+  node dist-packages/connect.mjs --context <context> --admin-groups <group> --read-all --namespaces <namespace>,<namespace> --namespace-owners <namespace>=<group> --features repair,backups,snapshots,restore-tests --backup-store <absolute directory or s3://bucket> --apply`;
 
 const TEMPLATES =
   'Optional: to use the templates, add create to --features. connect then asks who may create apps, and registers the templates.';

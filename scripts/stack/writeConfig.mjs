@@ -13,7 +13,7 @@ import { stringify } from 'yaml';
  */
 export function writeConfig(
   file,
-  { appPort, backendPort, databaseFolder, clusters },
+  { appPort, backendPort, databaseFolder, clusters, testsRestores = false },
 ) {
   const appUrl = `http://localhost:${appPort}`;
   const backendUrl = `http://localhost:${backendPort}`;
@@ -53,6 +53,7 @@ export function writeConfig(
       repair: repairConfig(clusters),
       backups: backupsConfig(clusters),
       snapshots: { enabled: clusters.some(({ repair }) => repair) },
+      restoreTests: { unattended: testsRestores },
     },
   };
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
