@@ -3,13 +3,14 @@ import { join } from 'node:path';
 import { Problem } from '../lib/Problem.mjs';
 import { practiceClusters } from './practiceClusters.mjs';
 
-const PROTECTED_APP =
-  '/apis/apps/v1/namespaces/course/statefulsets/consul-persistent';
+const COURSE_APPS = '/apis/apps/v1/namespaces/course/statefulsets';
+/** One has backups and one has snapshots, so both kinds of restore test run. */
+const PROTECTED_APPS = ['consul-persistent', 'web'];
 
-/** Gives one app a schedule, so that the fleet shows a Protected app beside the others. */
-async function protectOneApp({ url, repair }) {
+/** Gives an app a schedule, so that the fleet shows a Protected app beside the others. */
+async function protectApp({ url, repair }, name) {
   const annotations = { 'stateful-apps.io/backup-schedule': '6h' };
-  const response = await fetch(`${url}${PROTECTED_APP}`, {
+  const response = await fetch(`${url}${COURSE_APPS}/${name}`, {
     method: 'PATCH',
     headers: {
       authorization: `Bearer ${repair.token}`,
@@ -40,6 +41,7 @@ export async function firstRun(folder) {
     port: 0,
     options: ['--velero'],
   });
-  await protectOneApp(started.clusters[0]);
+  for (const name of PROTECTED_APPS)
+    await protectApp(started.clusters[0], name);
   return { ...started, databaseFolder };
 }

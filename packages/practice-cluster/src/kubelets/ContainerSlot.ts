@@ -9,7 +9,7 @@ import {
   containerEnv,
   expandReferences,
 } from './containerEnv';
-import { containerFiles } from './containerFiles';
+import { containerFiles, terminationMessagePath } from './containerFiles';
 import { ContainerStop } from './ContainerStop';
 import { PodHost } from './PodHost';
 import { pullImage } from './pullImage';
@@ -326,16 +326,11 @@ export class ContainerSlot {
     const { container } = this;
     if (!container) return undefined;
     const at = (ms: number | undefined) => timestamps.seconds(ms ?? 0);
+    const message = terminationMessage(container, this.spec);
     return {
       exitCode: container.exitCode,
       reason: container.exitCode === 0 ? 'Completed' : 'Error',
-      ...(container.exitCode !== 0 &&
-        this.spec.terminationMessagePolicy === 'FallbackToLogsOnError' && {
-          message: container.log.lines
-            .map(it => it.text)
-            .join('\n')
-            .slice(-2048),
-        }),
+      ...(message && { message }),
       startedAt: at(container.startedAt),
       finishedAt: at(container.finishedAt),
       containerID: `containerd://${container.spec.id}`,
@@ -350,4 +345,23 @@ export class ContainerSlot {
   private event(type: 'Normal' | 'Warning', reason: string, message: string) {
     this.host.event(type, reason, message, this.fieldPath);
   }
+}
+
+/** What the container wrote to its termination file or, if its spec allows it, the end of its log. */
+function terminationMessage(
+  { spec: { files }, exitCode, log }: Container,
+  spec: any,
+): string {
+  const path = terminationMessagePath(spec);
+  const written = files.kind(path) === 'file' ? files.readText(path) : '';
+  if (
+    written ||
+    exitCode === 0 ||
+    spec.terminationMessagePolicy !== 'FallbackToLogsOnError'
+  )
+    return written.slice(-4096);
+  return log.lines
+    .map(it => it.text)
+    .join('\n')
+    .slice(-2048);
 }

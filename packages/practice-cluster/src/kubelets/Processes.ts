@@ -86,6 +86,7 @@ export class Processes {
       exit: entry.exit,
       onEnd: listener => listeners.push(listener),
       spawn: child => this.start(child, child.replaces ? pid : undefined),
+      hasCommand: name => this.commandOf([name]) !== undefined,
       processes: () =>
         new Map([...this.entries].map(([id, { name }]) => [id, name])),
       kill: (id, signal) => this.kill(id, signal),

@@ -7,6 +7,11 @@ import { PodHost } from './PodHost';
 
 const DATA_SOURCES = ['configMap', 'secret', 'projected'];
 
+/** The file in which a container leaves its termination message. */
+export function terminationMessagePath(container: any): string {
+  return container.terminationMessagePath ?? '/dev/termination-log';
+}
+
 /**
  * The file system of a new container: a fresh layer and fresh image volumes,
  * which go with it, under the pod's own volumes.
@@ -18,6 +23,9 @@ export function containerFiles(
   host: PodHost,
 ): ContainerFiles {
   const layer = containerLayer(image, host.clock);
+  // The container runtime and the kubelet add these to every image.
+  layer.makeDirectory('dev/shm');
+  layer.write(terminationMessagePath(container).slice(1), new Uint8Array());
   const mounts = new Map<string, Mount>();
   for (const path of image.volumes) {
     mounts.set(path, {

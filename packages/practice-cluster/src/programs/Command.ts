@@ -55,6 +55,8 @@ export interface ProcessContext {
   onEnd(listener: () => void): void;
   /** Starts another command of the image in the same container. */
   spawn(options: SpawnOptions): Process;
+  /** Whether the image has a command of this name. */
+  hasCommand(name: string): boolean;
   /** Names of all processes of the container, by their IDs. */
   processes(): ReadonlyMap<number, string>;
   /** False if no process has this ID. */

@@ -6,6 +6,7 @@ import { resolvePath } from './resolvePath';
 import { Applet } from './shell/Applet';
 import { copyFiles } from './shell/copyFiles';
 import { evaluateTest } from './shell/evaluateTest';
+import { find } from './shell/find';
 import { formatText } from './shell/formatText';
 import { readInputs } from './shell/readInputs';
 import { readLetters } from './shell/readLetters';
@@ -153,8 +154,11 @@ const sleep: Command = context => {
 /** As its own program, for probes that name it without a shell. */
 const test: Command = context => {
   const operands = context.argv.slice(1).filter(operand => operand !== ']');
-  const kindOf = (path: string) => context.files.kind(inside(context, path));
-  return finish(context, evaluateTest(operands, kindOf) ? 0 : 1);
+  const { files, workingDirectory } = context;
+  return finish(
+    context,
+    evaluateTest(operands, files, workingDirectory) ? 0 : 1,
+  );
 };
 
 const SIGNALS: ReadonlyMap<string, AnySignal | '0'> = new Map([
@@ -209,6 +213,7 @@ export const busybox: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['ash', sh],
   ['bash', sh],
   ['sleep', sleep],
+  ['find', find],
   ['kill', kill],
   ['test', test],
   ['[', test],

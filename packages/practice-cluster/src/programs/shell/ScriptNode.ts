@@ -2,7 +2,8 @@
 export type Piece =
   | { kind: 'text'; text: string; quoted: boolean }
   | { kind: 'variable'; expression: string; quoted: boolean }
-  | { kind: 'substitution'; script: string; quoted: boolean };
+  | { kind: 'substitution'; script: string; quoted: boolean }
+  | { kind: 'arithmetic'; expression: Word; quoted: boolean };
 
 export type Word = Piece[];
 
@@ -18,9 +19,16 @@ export type ScriptCommand = { redirects: Redirect[] } & (
   | { kind: 'if'; branches: IfBranch[]; otherwise: Pipeline[] }
   | { kind: 'for'; variable: string; words: Word[]; body: Pipeline[] }
   | { kind: 'while'; until: boolean; condition: Pipeline[]; body: Pipeline[] }
+  | { kind: 'case'; words: [Word]; branches: CaseBranch[] }
+  | { kind: 'function'; name: string; body: ScriptCommand }
   /** A group in braces, or a subshell in parentheses. */
   | { kind: 'group'; subshell: boolean; body: Pipeline[] }
 );
+
+export interface CaseBranch {
+  patterns: Word[];
+  body: Pipeline[];
+}
 
 export interface IfBranch {
   condition: Pipeline[];

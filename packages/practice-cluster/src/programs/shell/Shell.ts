@@ -1,12 +1,12 @@
 import { ProcessContext } from '../Command';
 import { FileError } from '../FileError';
 import { OutputBuffer } from '../OutputBuffer';
-import { resolvePath } from '../resolvePath';
-import { expandVariable, isUnset } from './expandVariable';
+import { expandAll, fitsPattern } from './expandWords';
+import { environmentOf, parametersOf, setParameters } from './parameters';
 import { parseScript } from './parseScript';
 import { redirectStreams } from './redirectStreams';
 import { runBuiltin } from './runBuiltin';
-import { Pipeline, ScriptCommand, Word } from './ScriptNode';
+import { CaseBranch, Pipeline, ScriptCommand } from './ScriptNode';
 import { ShellState } from './ShellState';
 import { ShellStreams } from './ShellStreams';
 import { ShellSyntaxError } from './ShellSyntaxError';
@@ -21,11 +21,13 @@ export class Shell implements ShellState {
   readonly variables: Map<string, string>;
   workingDirectory: string;
   exitCode: number | undefined;
+  jump: ShellState['jump'];
   stopAtFailure = false;
   refuseUnset = false;
 
   pipesFail = false;
 
+  private functions = new Map<string, ScriptCommand>();
   /** Exit code of the last `$(...)`, which is that of an assignment from it. */
   private substituted = 0;
   /**
@@ -64,7 +66,7 @@ export class Shell implements ShellState {
   ): void {
     this.variables.set('?', String(code));
     if (this.exitCode !== undefined) return done(this.exitCode);
-    if (at === pipelines.length) return done(code);
+    if (at === pipelines.length || this.jump) return done(code);
     const { when, negated, commands, background } = pipelines[at];
     if (background) {
       this.runJob(commands, streams);
@@ -75,7 +77,7 @@ export class Shell implements ShellState {
     const next = (result: number) => {
       if (asks) this.conditions -= 1;
       const status = negated ? Number(result === 0) : result;
-      const handled = asks || this.conditions > 0;
+      const handled = asks || this.conditions > 0 || this.jump;
       if (this.stopAtFailure && status !== 0 && !handled) {
         this.exitCode ??= status;
       }
@@ -121,7 +123,7 @@ export class Shell implements ShellState {
     const targets = command.redirects.map(({ target }) => target);
     const words = 'words' in command ? command.words : [];
     this.substituted = 0;
-    this.expandAll([...words, ...targets], streams, expanded => {
+    expandAll(this, [...words, ...targets], streams, expanded => {
       if (this.exitCode !== undefined) return done(this.exitCode);
       const values = expanded.slice(0, words.length).flat();
       const files = expanded.slice(words.length).map(([text]) => text ?? '');
@@ -150,6 +152,11 @@ export class Shell implements ShellState {
         return this.runFor(command, values, 0, streams, done);
       case 'while':
         return this.runWhile(command, 0, streams, done);
+      case 'case':
+        return this.runCase(command.branches, values[0], streams, done);
+      case 'function':
+        this.functions.set(command.name, command.body);
+        return done(0);
       case 'group': {
         const shell = command.subshell ? this.fork() : this;
         return shell.runFrom(command.body, 0, 0, streams, done);
@@ -177,6 +184,42 @@ export class Shell implements ShellState {
     });
   }
 
+  private runCase(
+    [branch, ...rest]: CaseBranch[],
+    text: string,
+    streams: ShellStreams,
+    done: Done,
+  ): void {
+    if (!branch) return done(0);
+    return fitsPattern(this, text, branch.patterns, streams, fits =>
+      fits
+        ? this.runFrom(branch.body, 0, 0, streams, done)
+        : this.runCase(rest, text, streams, done),
+    );
+  }
+
+  private call(
+    body: ScriptCommand,
+    operands: string[],
+    streams: ShellStreams,
+    done: Done,
+  ): void {
+    const outer = parametersOf(this.variables);
+    setParameters(this.variables, operands);
+    this.runCommand(body, streams, code => {
+      this.jump = undefined;
+      setParameters(this.variables, outer);
+      done(code);
+    });
+  }
+
+  /** Whether a loop ends after its body. It takes the `break` or `continue` that was meant for it. */
+  private leavesLoop(): boolean {
+    const { jump } = this;
+    if (jump !== 'return') this.jump = undefined;
+    return this.exitCode !== undefined || (jump ?? 'continue') !== 'continue';
+  }
+
   private runFor(
     command: Extract<ScriptCommand, { kind: 'for' }>,
     values: string[],
@@ -188,7 +231,9 @@ export class Shell implements ShellState {
     if (this.exitCode !== undefined || value === undefined) return done(code);
     this.variables.set(command.variable, value);
     return this.runFrom(command.body, 0, 0, streams, result =>
-      this.runFor(command, rest, result, streams, done),
+      this.leavesLoop()
+        ? done(result)
+        : this.runFor(command, rest, result, streams, done),
     );
   }
 
@@ -202,7 +247,7 @@ export class Shell implements ShellState {
       const goesOn = (result === 0) !== command.until;
       if (this.exitCode !== undefined || !goesOn) return done(code);
       return this.runFrom(command.body, 0, 0, streams, last => {
-        if (this.exitCode !== undefined) return done(last);
+        if (this.leavesLoop()) return done(last);
         // Each iteration takes time, even if the loop runs only builtins.
         this.context.clock.after(1, () =>
           this.runWhile(command, last, streams, done),
@@ -235,6 +280,7 @@ export class Shell implements ShellState {
     shell.refuseUnset = this.refuseUnset;
     shell.pipesFail = this.pipesFail;
     shell.conditions = this.conditions;
+    shell.functions = new Map(this.functions);
     return shell;
   }
 
@@ -260,10 +306,11 @@ export class Shell implements ShellState {
       this.waiting.push(() => done(0));
       return undefined;
     }
+    const body = this.functions.get(argv[0]);
+    if (body) return this.call(body, argv.slice(1), streams, done);
     const code = runBuiltin(this, argv, streams);
     if (code !== undefined) return done(code);
-    const env = new Map([...this.variables, ...assigned]);
-    env.delete('?');
+    const env = new Map([...environmentOf(this.variables), ...assigned]);
     const replaces = argv[0] === 'exec';
     this.context.spawn({
       argv: replaces ? argv.slice(1) : argv,
@@ -282,100 +329,16 @@ export class Shell implements ShellState {
     return undefined;
   }
 
-  private expandAll(
-    words: Word[],
+  /** Runs the script of a `$(...)`. */
+  substitute(
+    script: string,
     streams: ShellStreams,
-    done: (expanded: string[][]) => void,
-    before: string[][] = [],
+    done: (output: string) => void,
   ): void {
-    if (before.length === words.length) return done(before);
-    return this.expandWord(words[before.length], streams, fields =>
-      this.expandAll(words, streams, done, [...before, fields]),
-    );
-  }
-
-  /** One word may become several fields, or none. */
-  private expandWord(
-    word: Word,
-    streams: ShellStreams,
-    done: (fields: string[]) => void,
-  ) {
-    const pieces = word.filter(it => it.kind !== 'text' || it.text !== '');
-    const [only] = pieces;
-    if (
-      pieces.length === 1 &&
-      'expression' in only &&
-      only.expression === '@'
-    ) {
-      const parameters = [...this.variables].filter(([name]) =>
-        /^[1-9]\d*$/.test(name),
-      );
-      done(parameters.map(([, value]) => value));
-      return;
-    }
-    const fields: string[] = [];
-    let field: string | undefined;
-    const step = (at: number): void => {
-      if (at === word.length) {
-        if (field !== undefined) fields.push(field);
-        return done(fields.flatMap(text => this.matchFiles(text, word)));
-      }
-      const piece = word[at];
-      const add = (text: string) => {
-        if (piece.quoted || piece.kind === 'text') {
-          field = (field ?? '') + text;
-        } else {
-          const [head, ...tail] = text.split(/\s+/);
-          if (head !== '') field = (field ?? '') + head;
-          for (const part of tail) {
-            if (field !== undefined) fields.push(field);
-            field = part === '' ? undefined : part;
-          }
-        }
-        step(at + 1);
-      };
-      if (piece.kind === 'text') return add(piece.text);
-      if (piece.kind === 'variable') {
-        if (this.refuseUnset && isUnset(piece.expression, this.variables)) {
-          const [name] = /^\w+/.exec(piece.expression) ?? [''];
-          streams.stderr(`sh: ${name}: parameter not set\n`);
-          this.exitCode = 2;
-          return done([]);
-        }
-        return add(expandVariable(piece.expression, this.variables));
-      }
-      const output = new OutputBuffer();
-      const inner = { ...streams, stdout: output.add };
-      return this.fork().run(piece.script, inner, code => {
-        this.substituted = code;
-        add(output.text().replace(/\n+$/, ''));
-      });
-    };
-    step(0);
-  }
-
-  /** An unquoted `*` in the last part of a path stands for the files that fit. */
-  private matchFiles(field: string, word: Word): string[] {
-    const globs = word.some(
-      piece => piece.kind === 'text' && !piece.quoted && piece.text === '*',
-    );
-    const slash = field.lastIndexOf('/');
-    const pattern = field.slice(slash + 1);
-    if (!globs || !pattern.includes('*')) return [field];
-    const directory = slash < 0 ? '.' : field.slice(0, slash) || '/';
-    const path = resolvePath(this.workingDirectory, directory);
-    if (this.context.files.kind(path) !== 'directory') return [field];
-    const fits = new RegExp(
-      `^${pattern
-        .split('*')
-        .map(part => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'))
-        .join('.*')}$`,
-    );
-    const names = this.context.files
-      .list(path)
-      .filter(name => fits.test(name) && !name.startsWith('.'));
-    return names.length > 0
-      ? names.map(name => field.slice(0, slash + 1) + name)
-      : [field];
+    const output = new OutputBuffer();
+    this.fork().run(script, { ...streams, stdout: output.add }, code => {
+      this.substituted = code;
+      done(output.text().replace(/\n+$/, ''));
+    });
   }
 }

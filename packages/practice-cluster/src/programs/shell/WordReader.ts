@@ -53,7 +53,11 @@ export class WordReader {
   }
 
   private dollar(quoted: boolean): Piece {
-    if (this.text.startsWith('$((', this.at)) this.refuse('$((');
+    if (this.text.startsWith('$((', this.at)) {
+      const inner = this.untilBalanced(this.at + 2).slice(1, -1);
+      const expression = new WordReader(inner).readQuoted();
+      return { kind: 'arithmetic', expression, quoted };
+    }
     if (this.text.startsWith('$(', this.at)) {
       const script = this.untilBalanced(this.at + 2);
       return { kind: 'substitution', script, quoted };
@@ -62,7 +66,7 @@ export class WordReader {
       const expression = this.until('}', this.at + 2);
       return { kind: 'variable', expression, quoted };
     }
-    const name = /^[A-Za-z_][A-Za-z0-9_]*|^[?$@0-9]/.exec(
+    const name = /^[A-Za-z_][A-Za-z0-9_]*|^[?$@#*0-9]/.exec(
       this.text.slice(this.at + 1),
     )?.[0];
     this.at += 1 + (name?.length ?? 0);
@@ -96,7 +100,7 @@ export class WordReader {
   protected refuse(what: string): never {
     const shown = what === '\n' ? 'newline' : what;
     throw new ShellSyntaxError(
-      `syntax error: unexpected "${shown}" (this shell knows commands, pipes, redirections, if, for, while, groups, ;, &, && and || only)`,
+      `syntax error: unexpected "${shown}" (this shell knows commands, pipes, redirections, if, case, for, while, functions, groups, ;, &, && and || only)`,
     );
   }
 

@@ -1,26 +1,35 @@
+import { ContainerFiles } from '../ContainerFiles';
+import { resolvePath } from '../resolvePath';
+
 /**
  * What `test` and `[` decide: files, empty and equal strings, numbers, and `!`
  * before any of them.
  */
 export function evaluateTest(
   operands: readonly string[],
-  kindOf: (path: string) => 'file' | 'directory' | undefined,
+  files: ContainerFiles,
+  directory: string,
 ): boolean {
-  if (operands[0] === '!') return !evaluateTest(operands.slice(1), kindOf);
+  if (operands[0] === '!')
+    return !evaluateTest(operands.slice(1), files, directory);
   if (operands.length <= 1) return (operands[0] ?? '') !== '';
   if (operands.length === 3) return compare(operands);
   const [operator, operand] = operands;
+  const path = resolvePath(directory, operand);
+  const kind = files.kind(path);
   switch (operator) {
     case '-n':
       return operand !== '';
     case '-z':
       return operand === '';
     case '-e':
-      return kindOf(operand) !== undefined;
+      return kind !== undefined;
     case '-f':
-      return kindOf(operand) === 'file';
+      return kind === 'file';
+    case '-s':
+      return kind === 'file' ? files.read(path).length > 0 : kind !== undefined;
     case '-d':
-      return kindOf(operand) === 'directory';
+      return kind === 'directory';
     default:
       return false;
   }

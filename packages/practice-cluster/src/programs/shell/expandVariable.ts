@@ -8,7 +8,7 @@ export function expandVariable(
   variables: ReadonlyMap<string, string>,
 ): string {
   const match =
-    /^([A-Za-z_][A-Za-z0-9_]*|[?$0-9])(?:(:-|-|:\+|\+|##|#|%%|%)([\s\S]*))?$/.exec(
+    /^([A-Za-z_][A-Za-z0-9_]*|[?$#*0-9])(?:(:-|-|:\+|\+|##|#|%%|%)([\s\S]*))?$/.exec(
       expression,
     );
   if (!match) return '';
@@ -40,7 +40,7 @@ export function isUnset(
   variables: ReadonlyMap<string, string>,
 ): boolean {
   const [, name, operator] =
-    /^([A-Za-z_]\w*|[?$0-9])(:?[-+])?/.exec(expression) ?? [];
+    /^([A-Za-z_]\w*|[?$#*0-9])(:?[-+])?/.exec(expression) ?? [];
   return name !== undefined && operator === undefined && !variables.has(name);
 }
 

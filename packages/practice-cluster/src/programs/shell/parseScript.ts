@@ -1,4 +1,5 @@
 import {
+  CaseBranch,
   IfBranch,
   Pipeline,
   Redirect,
@@ -42,6 +43,7 @@ class Parser extends WordReader {
     let when: Pipeline['when'] = 'always';
     for (;;) {
       this.skipBlanks();
+      if (this.isNext(/;;/y)) return pipelines;
       if (this.takeNewline() || this.take(';')) {
         when = 'always';
         continue;
@@ -80,11 +82,16 @@ class Parser extends WordReader {
       this.expect(')');
       return this.redirected({ kind: 'group', subshell: true, body });
     }
+    const name = this.match(/([A-Za-z_]\w*)\(\)\s*/y)?.[1];
+    if (name)
+      return { kind: 'function', name, body: this.command(), redirects: [] };
     if (keyword === undefined) return this.simple();
     this.at += keyword.length;
     switch (keyword) {
       case 'if':
         return this.redirected(this.conditional());
+      case 'case':
+        return this.redirected(this.choice());
       case 'for':
         return this.redirected(this.loop());
       case 'while':
@@ -116,15 +123,37 @@ class Parser extends WordReader {
     }
   }
 
+  private choice() {
+    this.skipBlanks();
+    const subject = this.word().map(piece => ({ ...piece, quoted: true }));
+    this.skipLines();
+    this.expect('in');
+    const branches: CaseBranch[] = [];
+    for (this.skipLines(); !this.takeKeyword('esac'); this.skipLines()) {
+      const patterns: Word[] = [];
+      do {
+        this.skipBlanks();
+        patterns.push(this.word());
+        this.skipBlanks();
+      } while (this.take('|'));
+      this.expect(')');
+      branches.push({ patterns, body: this.list(['esac']) });
+      this.take(';;');
+    }
+    return { kind: 'case' as const, words: [subject] as [Word], branches };
+  }
+
   private loop() {
     this.skipBlanks();
     const variable = this.match(/[A-Za-z_]\w*/y)?.[0];
     if (variable === undefined) this.refuse(this.text[this.at] ?? 'newline');
     this.skipLines();
-    if (!this.match(/in(?=\s)/y)) this.refuse('do');
-    const words: Word[] = [];
+    const hasList = this.match(/in(?=\s)/y) !== undefined;
+    const words: Word[] = hasList
+      ? []
+      : [[{ kind: 'variable', expression: '@', quoted: true }]];
     this.skipBlanks();
-    while (this.at < this.text.length && !this.isNext(/[\n;]/y)) {
+    while (hasList && this.at < this.text.length && !this.isNext(/[\n;]/y)) {
       words.push(this.word());
       this.skipBlanks();
     }
@@ -247,8 +276,8 @@ class Parser extends WordReader {
 
 /**
  * Reads a script: commands with quotes, variables, `$(...)`, pipes,
- * redirections, here-documents, `if`, `for`, `while`, groups and comments.
- * There is no `case`, and there are no functions and no arithmetic.
+ * redirections, here-documents, `if`, `case`, `for`, `while`, functions, sums,
+ * groups and comments.
  */
 export function parseScript(script: string): Pipeline[] {
   return new Parser(script).parse();

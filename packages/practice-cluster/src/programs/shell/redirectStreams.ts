@@ -25,7 +25,9 @@ export function redirectStreams(
     if (operator === '<<') {
       stdin = new TextEncoder().encode(target);
     } else if (operator === '<') {
-      stdin = target === NOWHERE ? new Uint8Array() : files.read(path);
+      // A view of its own, because `read` keeps its place by the view.
+      stdin =
+        target === NOWHERE ? new Uint8Array() : files.read(path).subarray();
     } else if (operator === '>&') {
       outputs.set(stream, outputs.get(Number(target)) ?? (() => {}));
     } else if (target === NOWHERE) {

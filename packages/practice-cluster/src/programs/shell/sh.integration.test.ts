@@ -90,6 +90,28 @@ touch d; ls -A`,
     ['echo "one two" | cut -d " " -f 2 | wc -c', '4\n'],
     ['mkdir /tmp/u; echo x > /tmp/u/f; du -sk /tmp/u', '8\t/tmp/u\n'],
     ['df -Pk /tmp | tail -n 1 | grep -cE " [0-9]+ [0-9]+% /tmp"', '1\n'],
+    [
+      'f() { echo $# "$*"; return 3; echo no; }; f a b; echo $? $#',
+      '2 a b\n3 0\n',
+    ],
+    [
+      'f() { shift; for x; do [ $x = c ] && continue; [ $x = e ] && break; echo $x; done; }; f a b c d e g',
+      'b\nd\n',
+    ],
+    [
+      'p="*"; for x in /a/b /a/ "*"; do case $x in /a/?* | z) echo in ;; "$p") echo star ;; esac; done',
+      'in\nstar\n',
+    ],
+    [
+      'printf "1\\n2\\n" > /tmp/l; for i in a b; do while read -r x; do n=$((n + x - $(echo 0))); done < /tmp/l; done; echo $n',
+      '6\n',
+    ],
+    ['command -v cat; command -v psql || echo no', '/bin/cat\nno\n'],
+    [
+      'mkdir -p /tmp/t/a /tmp/t/b; echo x > /tmp/t/a/f; touch /tmp/t/b/g; find /tmp/t/ -type f; find /tmp/t -name b -prune -o -type f -exec cat {} +',
+      '/tmp/t/a/f\n/tmp/t/b/g\nx\n',
+    ],
+    ['[ -s /tmp/t/a/f ] && [ ! -s /tmp/t/b/g ] && sed -n 2,5p /tmp/l', '2\n'],
   ])('%s', async (script, stdout) => {
     expect(await sh(script)).toMatchObject({ stdout, exitCode: 0 });
   });
@@ -110,9 +132,9 @@ touch d; ls -A`,
   });
 
   it('says what it does not know', async () => {
-    const choice = await sh('case x in x) echo y;; esac');
-    expect(choice.exitCode).toBe(2);
-    expect(choice.stderr).toContain('syntax error: unexpected "case"');
+    const unknown = await sh('echo `date`');
+    expect(unknown.exitCode).toBe(2);
+    expect(unknown.stderr).toContain('syntax error: unexpected "`"');
     expect(await sh('if false; then echo a')).toMatchObject({
       stderr: 'sh: syntax error: unexpected end of file (expecting "fi")\n',
       exitCode: 2,

@@ -1,6 +1,7 @@
 import { Command } from '../Command';
 import { finish } from '../finish';
 import { resolvePath } from '../resolvePath';
+import { setParameters } from './parameters';
 import { Shell } from './Shell';
 
 /** `sh -c SCRIPT [NAME [ARGUMENT...]]`, `sh FILE`, or a script on standard input. */
@@ -12,9 +13,8 @@ export const sh: Command = context => {
     script = operands[1];
     if (operands[0].includes('e')) shell.stopAtFailure = true;
     if (operands[0].includes('u')) shell.refuseUnset = true;
-    for (const [index, value] of operands.slice(2).entries()) {
-      shell.variables.set(String(index), value);
-    }
+    if (operands.length > 2) shell.variables.set('0', operands[2]);
+    setParameters(shell.variables, operands.slice(3));
     if (script === undefined) {
       return finish(context, 2, {
         stderr: "sh: option requires an argument -- 'c'\n",

@@ -132,6 +132,18 @@ export const textApplets: Readonly<Record<string, Applet>> = {
     if (letters.has('r')) lines.reverse();
     return joined(letters.has('u') ? [...new Set(lines)] : lines);
   },
+  /** Only `sed -n 'FIRST,LASTp'`. */
+  sed(context, words) {
+    const { letters, operands } = readLetters(words);
+    const [, first, last] = /^(\d+),(\d+)p$/.exec(operands[0]) ?? [];
+    if (!letters.has('n') || !first) return { code: 1, output: '' };
+    return joined(
+      linesOf(context, operands.slice(1)).slice(
+        Number(first) - 1,
+        Number(last),
+      ),
+    );
+  },
   uniq: (context, words) =>
     joined(
       linesOf(context, words).filter((line, at, all) => line !== all[at - 1]),
