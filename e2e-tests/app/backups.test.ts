@@ -37,7 +37,7 @@ test('a backup brings the data back after all three servers are lost', async ({
     await board.tab('Backups').click();
     await backups.getByRole('button', { name: 'Back up now' }).click();
     await expect(backups).toContainText('stored and verified', NOTICED);
-    await expect(manual).toContainText('Not rehearsed');
+    await expect(manual).toContainText('Not tested');
     await expect(
       page.getByRole('link', { name: /^Last backup .* ago$/ }),
     ).toBeVisible();
@@ -54,8 +54,8 @@ test('a backup brings the data back after all three servers are lost', async ({
     await expect(backups.getByRole('row', { name: /Uploaded/ })).toBeVisible();
   });
 
-  await test.step('rehearse the restore', async () => {
-    await manual.getByRole('button', { name: /^Rehearse/ }).click();
+  await test.step('test the restore', async () => {
+    await manual.getByRole('button', { name: /^Test the backup/ }).click();
     await expect(manual).toContainText('Passed', RECOVERED);
     await expectAccessible();
     await board.root.evaluate(app => app.scrollIntoView());

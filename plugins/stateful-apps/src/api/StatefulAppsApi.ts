@@ -40,6 +40,10 @@ import {
   RepairRun,
   ProtectionState,
   RepairsView,
+  RestoreTest,
+  RestoreTestList,
+  RestoreTestLog,
+  RestoreTestRequest,
   ServerViewsView,
   SetupView,
   TimelineView,
@@ -109,6 +113,28 @@ export interface BackupsApi {
   rehearse(ref: AppRef, id: string): Promise<Rehearsal>;
 }
 
+/** Restore tests, which open a copy in a scratch pod. @public */
+export interface RestoreTestsApi {
+  /** An app's tests, newest first. */
+  list(ref: AppRef, query?: { limit?: number }): Promise<RestoreTestList>;
+
+  /** One page of the tests of all apps that the user can read. */
+  listAll(query: {
+    since?: string;
+    limit?: number;
+    cursor?: string;
+  }): Promise<RestoreTestList>;
+
+  /** Starts a test and returns without waiting for it. */
+  start(ref: AppRef, request: RestoreTestRequest): Promise<RestoreTest>;
+
+  /** The last lines that a test's pod wrote. */
+  log(ref: AppRef, id: string): Promise<RestoreTestLog>;
+
+  /** Accepts that the data which a failed test misses is gone. */
+  accept(ref: AppRef, id: string): Promise<RestoreTest>;
+}
+
 /** Options of a single request. @public */
 export interface RequestOptions {
   signal?: AbortSignal;
@@ -144,6 +170,9 @@ export interface LogsOptions extends RequestOptions {
 export interface StatefulAppsApi {
   /** Backups of Consul apps. If an implementation omits this, the tab has no Backups section. */
   readonly backups?: BackupsApi;
+
+  /** If an implementation omits this, the pages show only the latest result of a restore test. */
+  readonly restoreTests?: RestoreTestsApi;
 
   /** State and metrics of an app over time. If an implementation omits this, the tab has no history lanes and no trend charts. */
   getTrends?(

@@ -48,12 +48,14 @@ import {
   repairPlanQuery,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { createBackupsApi } from './createBackupsApi';
+import { createRestoreTestsApi } from './createRestoreTestsApi';
 import { pauseStreamsIfStalled, withDeadline } from './deadline';
 import {
   AppListQuery,
   BackupsApi,
   LogsOptions,
   RequestOptions,
+  RestoreTestsApi,
   StatefulAppsApi,
   StreamOptions,
   TimelinePage,
@@ -73,6 +75,8 @@ export class StatefulAppsClient implements StatefulAppsApi {
 
   /** {@inheritDoc StatefulAppsApi.backups} */
   readonly backups: BackupsApi;
+  /** {@inheritDoc StatefulAppsApi.restoreTests} */
+  readonly restoreTests: RestoreTestsApi;
 
   constructor(options: { discoveryApi: DiscoveryApi; fetchApi: FetchApi }) {
     const { discoveryApi, fetchApi } = options;
@@ -81,6 +85,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
       return pauseStreamsIfStalled(fetchApi.fetch(`${baseUrl}${path}`, init));
     });
     this.backups = createBackupsApi(this.#api);
+    this.restoreTests = createRestoreTestsApi(this.#api);
   }
 
   /** {@inheritDoc StatefulAppsApi.listApps} */

@@ -3,6 +3,7 @@ export {
   type BackupsApi,
   type LogsOptions,
   type RequestOptions,
+  type RestoreTestsApi,
   type StatefulAppsApi,
   statefulAppsApiRef,
   type StreamOptions,

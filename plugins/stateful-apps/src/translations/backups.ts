@@ -85,7 +85,7 @@ export const backupsMessages = {
     size: 'Size',
     keys: 'Keys',
     verified: 'Verified',
-    rehearsed: 'Rehearsed',
+    rehearsed: 'Restore test',
     actions: 'Actions',
     unknown: 'Unknown',
     foreign: 'From another app, or an earlier one of this name',
@@ -98,12 +98,12 @@ export const backupsMessages = {
     showAll: 'Show all {{total}} backups',
     showFewer: 'Show only the newest backups',
     explanation:
-      'Verified: the stored file was read back and its checksums match. Rehearsed: Consul restored it in a scratch pod.',
+      'Verified: the stored file was read back and its checksums match. Restore test: Consul restores it in a scratch pod.',
     downloadWarning:
       'A download is not encrypted, and contains every key and token.',
   },
   rehearsal: {
-    none: 'Not rehearsed',
+    none: 'Not tested',
     running: 'Running',
     passed: 'Passed',
     failed: 'Failed',
@@ -115,7 +115,7 @@ export const backupsMessages = {
     compare: 'Compare',
     restore: 'Restore',
     download: 'Download',
-    rehearse: 'Rehearse',
+    rehearse: 'Test',
     label: '{{action}} the backup of {{time}}',
     denied: 'Not available: {{actions}}. {{why}}',
   },
@@ -123,13 +123,13 @@ export const backupsMessages = {
     create: 'Backing up…',
     upload: 'Uploading and verifying the snapshot…',
     download: 'Downloading the snapshot…',
-    rehearse: 'Rehearsing the restore in a scratch pod…',
+    rehearse: 'Testing the restore in a scratch pod…',
   },
   done: {
     create: 'The backup is stored and verified.',
     upload: 'The snapshot is stored and verified.',
     download: 'The snapshot is downloaded.',
-    rehearse: 'The rehearsal passed.',
+    rehearse: 'The restore test passed.',
   },
   error: {
     create: 'The backup could not be started: {{message}}',
@@ -137,8 +137,8 @@ export const backupsMessages = {
     uploadTooLarge:
       'A proxy in front of Backstage refused the file as too large (413). Raise its body limit, such as nginx.ingress.kubernetes.io/proxy-body-size.',
     download: 'The snapshot could not be downloaded: {{message}}',
-    rehearse: 'The rehearsal could not be started: {{message}}',
-    rehearsalFailed: 'The rehearsal failed: {{message}}',
+    rehearse: 'The restore test could not be started: {{message}}',
+    rehearsalFailed: 'The restore test failed: {{message}}',
   },
   diff: {
     title: 'Compare the backup of {{time}} with the live cluster',

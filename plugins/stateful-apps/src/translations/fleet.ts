@@ -92,24 +92,11 @@ export const fleetMessages = {
     due: 'due now',
     running: 'running now',
     noCopy: 'none known',
-    never: 'never',
-    neverTried: 'Restore never tried',
     facts: {
       schedule: 'Schedule:',
       interval: 'Longest interval:',
       next: 'Next run:',
       newest: 'Newest copy:',
-      restore: 'Restore last tried:',
-    },
-    tried: {
-      restore: 'Restored',
-      rehearsal: 'Rehearsed',
-      copy: 'Copy started',
-    },
-    checked: {
-      restore: 'A restore finished.',
-      rehearsal: 'A rehearsal restored a backup in a scratch pod.',
-      copy: 'A copy of a snapshot started. Its files are readable, but the app has not opened them.',
     },
     lostWith: {
       pvc: 'Lost with its PVC',

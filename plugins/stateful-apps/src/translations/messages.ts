@@ -14,6 +14,7 @@ import { overviewMessages } from './overview';
 import { placesMessages } from './placement';
 import { recoveryFormMessages } from './recoveryForm';
 import { repairMessages } from './repair';
+import { restoreTestsMessages } from './restoreTests';
 import { serverViewsMessages } from './serverViews';
 import { setupMessages } from './setup';
 import { timelineMessages } from './timeline';
@@ -203,6 +204,7 @@ export const messages = {
   logs: logsMessages,
   recoveryForm: recoveryFormMessages,
   repair: repairMessages,
+  restoreTests: restoreTestsMessages,
   serverViews: serverViewsMessages,
   setup: setupMessages,
   places: placesMessages,

@@ -36,7 +36,7 @@ export const recoveryFormMessages = {
     help: 'Newest first.',
     keys_one: '{{count}} key',
     keys_other: '{{count}} keys',
-    rehearsalFailed: 'Failed its rehearsal',
+    rehearsalFailed: 'Failed its restore test',
     choose: 'Choose a backup.',
     none: 'This app has no backup that you can use. To use another app’s backup, open this app, and select Backups and then Restore from another app.',
     afterLoss:

@@ -38,6 +38,12 @@ export const volumesMessages = {
     foreign: 'from an earlier StatefulSet of this name',
     restore: 'Restore',
     copy: 'Open a copy',
+    tested: {
+      passed: 'passed its restore test',
+      readable: 'files readable',
+      failed: 'failed its restore test',
+      running: 'being tested',
+    },
     restoreAll: 'Restore all',
     deleteSet: 'Delete set',
     showOlder: 'Show older snapshots',

@@ -43,7 +43,7 @@ export class RehearsalTable {
       .ignore();
     if (!(await this.#rows().where({ id: rehearsal.id }).first('id'))) {
       throw new ConflictError(
-        `A rehearsal of ${ref.name} is already running. Wait until it has finished.`,
+        `A restore test of ${ref.name} is already running. Wait until it has finished.`,
       );
     }
   }

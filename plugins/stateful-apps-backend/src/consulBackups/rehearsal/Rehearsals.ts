@@ -29,7 +29,7 @@ const HEARTBEAT_MS = 10_000;
 const ABANDONED_MS = 60_000;
 const MAX_ERROR_LENGTH = 1000;
 const INTERRUPTED =
-  'The backend stopped during the rehearsal. Start the rehearsal again.';
+  'The backend stopped during the restore test. Start the test again.';
 
 type Scratch = Parameters<typeof deleteScratchPod>[1];
 
@@ -67,7 +67,7 @@ export class Rehearsals {
     ) {
       return undefined;
     }
-    return `Rehearsals use the repair credential. Set statefulApps.repair.enabled, and list namespace ${namespace} of cluster ${cluster} in statefulApps.repair.clusters.`;
+    return `Restore tests use the repair credential. Set statefulApps.repair.enabled, and list namespace ${namespace} of cluster ${cluster} in statefulApps.repair.clusters.`;
   }
 
   /** Whether a scheduled rehearsal may start now. */
@@ -203,7 +203,7 @@ export class Rehearsals {
       else if (clock.elapsed() >= deadline) {
         controller.abort(
           new Error(
-            `The rehearsal did not finish within ${SCRATCH_MINUTES} minutes.`,
+            `The restore test did not finish within ${SCRATCH_MINUTES} minutes.`,
           ),
         );
       }

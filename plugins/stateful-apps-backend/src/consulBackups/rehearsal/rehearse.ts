@@ -126,7 +126,7 @@ export async function restoreInScratchPod(
       const reason = cause.message.trim().replace(/\.$/, '');
       throw new Error(
         `Consul did not restore the snapshot. ${reason}.${
-          context.trial ? '' : ' If this repeats, rehearse the previous backup.'
+          context.trial ? '' : ' If this repeats, test the previous backup.'
         }`,
       );
     });

@@ -126,7 +126,7 @@ export class BackupPermissions {
     const noRepairs = needsRepairs ? whyNoRepairs(ref) : undefined;
     return (
       this.#disabledReason(ref) ??
-      (noRepairs && `Restores and rehearsals require repairs. ${noRepairs}`)
+      (noRepairs && `Restores and restore tests require repairs. ${noRepairs}`)
     );
   }
 }

@@ -195,8 +195,8 @@ describe('BackupsPanel', () => {
 
   it('shows a rehearsal apart from the verification', async () => {
     show();
-    expect(await rowOf('old')).toHaveTextContent('VerifiedNot rehearsed');
-    await press('Rehearse', 'old');
+    expect(await rowOf('old')).toHaveTextContent('VerifiedNot tested');
+    await press('Test', 'old');
     await screen.findByText('Running');
     const note = 'The pod waits for a node.';
     Object.assign(backups.view.items[1].rehearsal, { note });
@@ -205,7 +205,7 @@ describe('BackupsPanel', () => {
       state: 'failed',
       error: 'Two tokens are missing.',
     });
-    await screen.findByText('The rehearsal failed: Two tokens are missing.');
+    await screen.findByText('The restore test failed: Two tokens are missing.');
     expect(await rowOf('old')).toHaveTextContent('VerifiedFailed');
   });
 
@@ -220,9 +220,9 @@ describe('BackupsPanel', () => {
       ),
     );
     show();
-    await press('Rehearse', 'old');
+    await press('Test', 'old');
     expect(
-      await screen.findByText(/^The rehearsal could not be started: /),
+      await screen.findByText(/^The restore test could not be started: /),
     ).toBeVisible();
   });
 

@@ -6,18 +6,21 @@ import FormControlLabel from '@material-ui/core/FormControlLabel';
 import Radio from '@material-ui/core/Radio';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import { makeStyles } from '@material-ui/core/styles';
+import Tab from '@material-ui/core/Tab';
+import Tabs from '@material-ui/core/Tabs';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import {
   AdviceSource,
-  ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
   RepairRun,
+  RestoreTestStatus,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   annotateCommand,
   parseBackupSchedule,
+  scheduleAnnotation,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useId, useMemo, useState } from 'react';
@@ -33,8 +36,19 @@ import { useRepairPlan } from '../operations/usePlan';
 import { useRepairRun } from '../operations/useRepairRun';
 import { useRepairs } from '../operations/useRepairs';
 
-const CHOICES = ['nightly', 'sixHours', 'custom', 'off'] as const;
-const PRESETS = { nightly: '0 3 * * *', sixHours: '6h', off: 'off' };
+const CHOICES = {
+  copies: ['nightly', 'sixHours', 'custom', 'off'],
+  tests: ['weekly', 'daily', 'custom', 'off'],
+} as const;
+const PRESETS = {
+  nightly: '0 3 * * *',
+  sixHours: '6h',
+  weekly: '7d',
+  daily: '1d',
+  off: 'off',
+};
+
+type Subject = keyof typeof CHOICES;
 
 /** Each plan costs a dry run, so none is requested per key. */
 const TYPING_MS = 300;
@@ -51,6 +65,7 @@ const useStyles = makeStyles(
         maxHeight: `calc(100% - ${theme.spacing(2)}px)`,
       },
     },
+    tabs: { flex: 'none' },
     content: { '& > * + *': { marginTop: theme.spacing(1) } },
   }),
   { name: 'StatefulAppsScheduleDialog' },
@@ -63,6 +78,7 @@ const isMistake = (error: Error): boolean =>
 /** What a schedule would do or what is missing, and the command if Backstage cannot save it. */
 function useSchedulePlan(
   app: App,
+  subject: Subject,
   schedule: string,
   onApproved: (run: RepairRun) => void,
 ): { details: ReactNode; save?: () => void } {
@@ -70,8 +86,13 @@ function useSchedulePlan(
   const { cluster, namespace, name } = app;
   const view = { ref: { cluster, namespace, name }, revision: 0 };
   const request = useMemo(
-    () => ({ repair: 'set-schedule', schedule }) as const,
-    [schedule],
+    () =>
+      ({
+        repair: 'set-schedule',
+        schedule,
+        ...(subject === 'tests' && { scheduleOf: 'restore-tests' as const }),
+      }) as const,
+    [subject, schedule],
   );
   const repairs = useRepairs(view);
   const answer = useRepairPlan(view, request);
@@ -85,7 +106,7 @@ function useSchedulePlan(
   const off = repairs.value?.off ?? plan?.missingAccess;
   const refusals = plan?.guards.filter(it => it.outcome !== 'pass') ?? [];
   const problems = [...refusals, ...(plan?.risks ?? [])].map(it => it.sentence);
-  const assignment = `${ANNOTATION_BACKUP_SCHEDULE}=${schedule}`;
+  const assignment = `${scheduleAnnotation(request.scheduleOf)}=${schedule}`;
   const details = (
     <>
       <AsyncContent answer={answer} of="repair">
@@ -145,23 +166,26 @@ function Outcome({ run: started }: { run: RepairRun }) {
   );
 }
 
-/** Sets the schedule of a Consul's backups, or of another app's snapshots. */
-export function ScheduleDialog(props: {
+/** The dialog's content and buttons, for one schedule. */
+function ScheduleForm(props: {
   app: App;
+  subject: Subject;
   present?: string;
   onClose: () => void;
 }) {
-  const { app, present = PRESETS.nightly, onClose } = props;
+  const choices = CHOICES[props.subject];
+  const usual = PRESETS[choices[0]];
+  const { app, subject, present = usual, onClose } = props;
   const classes = useStyles();
   const t = useText();
   const id = useId();
   const [choice, setChoice] = useState(
-    CHOICES.find(it => it !== 'custom' && PRESETS[it] === present) ?? 'custom',
+    choices.find(it => it !== 'custom' && PRESETS[it] === present) ?? 'custom',
   );
   const [typed, setTyped] = useState(choice === 'custom' ? present : '');
   // An invalid schedule has no plan.
   const [settled, setSettled] = useState(
-    parseBackupSchedule(present).type === 'invalid' ? PRESETS.nightly : present,
+    parseBackupSchedule(present).type === 'invalid' ? usual : present,
   );
   const [run, setRun] = useState<RepairRun>();
   const wanted = choice === 'custom' ? typed.trim() : PRESETS[choice];
@@ -172,7 +196,7 @@ export function ScheduleDialog(props: {
     choice === 'custom' ? TYPING_MS : 0,
     [wanted],
   );
-  const { details, save } = useSchedulePlan(app, settled, setRun);
+  const { details, save } = useSchedulePlan(app, subject, settled, setRun);
   const isCurrent = wanted === settled;
   const form = (
     <>
@@ -181,7 +205,7 @@ export function ScheduleDialog(props: {
         value={choice}
         onChange={(_, value) => setChoice(value as typeof choice)}
       >
-        {CHOICES.map(it => (
+        {choices.map(it => (
           <FormControlLabel
             key={it}
             value={it}
@@ -209,6 +233,40 @@ export function ScheduleDialog(props: {
     </>
   );
   return (
+    <>
+      <DialogContent dividers className={classes.content}>
+        {run ? <Outcome run={run} /> : form}
+      </DialogContent>
+      <DialogActions>
+        <Button onClick={onClose}>{t('repair.schedule.close')}</Button>
+        {!run && (
+          <Button
+            color="primary"
+            variant="contained"
+            disabled={!isCurrent || !save}
+            onClick={save}
+          >
+            {t('repair.schedule.save')}
+          </Button>
+        )}
+      </DialogActions>
+    </>
+  );
+}
+
+/** Sets the schedule of a Consul's backups, of another app's snapshots, or of restore tests. */
+export function ScheduleDialog(props: {
+  app: App;
+  present?: string;
+  tests?: RestoreTestStatus;
+  onClose: () => void;
+}) {
+  const { app, present, tests, onClose } = props;
+  const classes = useStyles();
+  const t = useText();
+  const id = useId();
+  const [subject, setSubject] = useState<Subject>('copies');
+  return (
     <Dialog
       open
       fullWidth
@@ -229,22 +287,26 @@ export function ScheduleDialog(props: {
           })}
         </Typography>
       </DialogTitle>
-      <DialogContent dividers className={classes.content}>
-        {run ? <Outcome run={run} /> : form}
-      </DialogContent>
-      <DialogActions>
-        <Button onClick={onClose}>{t('repair.schedule.close')}</Button>
-        {!run && (
-          <Button
-            color="primary"
-            variant="contained"
-            disabled={!isCurrent || !save}
-            onClick={save}
-          >
-            {t('repair.schedule.save')}
-          </Button>
-        )}
-      </DialogActions>
+      {tests && (
+        <Tabs
+          aria-label={t('repair.schedule.of')}
+          value={subject}
+          indicatorColor="primary"
+          variant="fullWidth"
+          className={classes.tabs}
+          onChange={(_, value) => setSubject(value)}
+        >
+          <Tab value="copies" label={t('repair.schedule.copies')} />
+          <Tab value="tests" label={t('repair.schedule.tests')} />
+        </Tabs>
+      )}
+      <ScheduleForm
+        key={subject}
+        app={app}
+        subject={subject}
+        present={subject === 'tests' ? tests?.schedule : present}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -37,7 +37,13 @@ describe('setting a schedule', () => {
       return run;
     };
     server.use(...backend.handlers);
-    renderWithBackend(<SetSchedule app={inputs.ref} present={present} />);
+    renderWithBackend(
+      <SetSchedule
+        app={inputs.ref}
+        present={present}
+        tests={{ state: 'never', reason: '', schedule: '1d' }}
+      />,
+    );
     await user.click(await screen.findByText('Set a schedule'));
     await screen.findByRole('dialog');
     return backend;
@@ -77,6 +83,19 @@ describe('setting a schedule', () => {
     await user.click(save());
     await screen.findByText('Denied.');
     expect(approvals).toMatchObject([{ request: { schedule } }]);
+  });
+
+  it('stops the restore tests, and keeps the other schedule', async () => {
+    const { approvals } = await open();
+    await user.click(screen.getByRole('tab', { name: 'Restore tests' }));
+    expect(screen.getByLabelText('Daily')).toBeChecked();
+    await user.click(screen.getByLabelText('Off'));
+    await waitFor(() => expect(save()).toBeEnabled());
+    await user.click(save());
+    await screen.findByText('Denied.');
+    expect(approvals.map(it => it.request)).toEqual([
+      { repair: 'set-schedule', schedule: 'off', scheduleOf: 'restore-tests' },
+    ]);
   });
 
   it('says what is missing, and saves nothing', async () => {

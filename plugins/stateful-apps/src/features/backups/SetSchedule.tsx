@@ -1,4 +1,8 @@
-import { AdviceSource, AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AdviceSource,
+  AppRef,
+  RestoreTestStatus,
+} from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useState } from 'react';
 import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
@@ -14,6 +18,8 @@ export function SetSchedule(props: {
   isChange?: boolean;
   /** The schedule that applies now. */
   present?: string;
+  /** If given, the dialog also has the schedule of restore tests. */
+  tests?: RestoreTestStatus;
 }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
@@ -29,6 +35,7 @@ export function SetSchedule(props: {
           <ScheduleDialog
             app={props.app}
             present={props.present}
+            tests={props.tests}
             onClose={() => setOpen(false)}
           />
         )}

@@ -17,6 +17,7 @@ import { SetupLink } from '../setup/SetupLink';
 import { ClusterProblems } from './ClusterProblems';
 import { CreateButton } from './CreateButton';
 import { ExportButton } from './ExportButton';
+import { ExportTestsButton } from './ExportTestsButton';
 import { FleetData } from './fleetData';
 import { FleetFilterBar } from './FleetFilterBar';
 import { FleetStrip } from './FleetStrip';
@@ -143,6 +144,7 @@ export function Fleet() {
             clusters.some(it => it.state !== 'live')
           }
         />
+        <ExportTestsButton />
         <CreateButton />
       </ContentHeader>
       <FleetFilterBar

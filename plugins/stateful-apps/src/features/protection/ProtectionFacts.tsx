@@ -10,6 +10,7 @@ import { useText } from '../../hooks/useText';
 import { formatAge, formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
+import { TestState } from './TestState';
 
 const useStyles = makeStyles(
   theme => ({
@@ -52,7 +53,7 @@ function RelativeTime(props: {
   );
 }
 
-function ago(instant: string, t: Translate): ReactNode {
+export function ago(instant: string, t: Translate): ReactNode {
   const describe = (ms: number) => t('age.ago', { age: formatAge(-ms, t) });
   return <RelativeTime instant={instant} describe={describe} />;
 }
@@ -66,9 +67,9 @@ function nextRun({ nextAt, isRunning }: ProtectionSchedule, t: Translate) {
   return nextAt && <RelativeTime instant={nextAt} describe={describe} />;
 }
 
-/** How much data could be lost, and when a restore was last tried. */
+/** How much data could be lost. */
 export function ProtectionFacts({ protection }: { protection: Protection }) {
-  const { schedule, newestAt, lastRestore } = protection;
+  const { schedule, newestAt } = protection;
   const classes = useStyles();
   const t = useText();
   const facts = {
@@ -81,14 +82,6 @@ export function ProtectionFacts({ protection }: { protection: Protection }) {
     interval: schedule && formatInterval(schedule.intervalSeconds, t),
     next: schedule && nextRun(schedule, t),
     newest: newestAt ? ago(newestAt, t) : t('fleet.protection.noCopy'),
-    restore: lastRestore ? (
-      <>
-        {ago(lastRestore.triedAt, t)}.{' '}
-        {t(`fleet.protection.checked.${lastRestore.kind}`)}
-      </>
-    ) : (
-      t('fleet.protection.never')
-    ),
   };
   return (
     <dl className={classes.list}>
@@ -104,9 +97,12 @@ export function ProtectionFacts({ protection }: { protection: Protection }) {
   );
 }
 
-/** The same in a table's cell. */
-export function ShortProtectionFacts(props: { protection: Protection }) {
-  const { schedule, newestAt, lastRestore } = props.protection;
+/** The same in a table's cell, with the restore test's result. */
+export function ShortProtectionFacts(props: {
+  protection: Protection;
+  isOutdated?: boolean;
+}) {
+  const { schedule, newestAt, test } = props.protection;
   const classes = useStyles();
   const t = useText();
   const next = schedule && nextRun(schedule, t);
@@ -130,13 +126,17 @@ export function ShortProtectionFacts(props: { protection: Protection }) {
           )}
         </div>
       )}
-      {lastRestore ? (
-        <div title={t(`fleet.protection.checked.${lastRestore.kind}`)}>
-          {t(`fleet.protection.tried.${lastRestore.kind}`)}{' '}
-          {ago(lastRestore.triedAt, t)}
+      {test && (
+        <div title={visibleText(test.reason)}>
+          <TestState
+            isLabeled
+            result={test.state}
+            isOutdated={props.isOutdated}
+          />
+          {test.state !== 'never' && test.testedAt && (
+            <> {ago(test.testedAt, t)}</>
+          )}
         </div>
-      ) : (
-        (newestAt || schedule) && <div>{t('fleet.protection.neverTried')}</div>
       )}
     </div>
   );

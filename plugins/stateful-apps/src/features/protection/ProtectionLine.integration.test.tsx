@@ -7,13 +7,12 @@ const inMinutes = (minutes: number) =>
   new Date(Date.now() + minutes * 60_000).toISOString();
 const schedule = { text: '5m', intervalSeconds: 3600, nextAt: inMinutes(7.9) };
 
-it('shows how much could be lost, and what the last restore checked', async () => {
+it('shows how much could be lost', async () => {
   const protection = {
     state: 'protected',
     reason: 'Scheduled snapshots cover all data.',
     schedule,
     newestAt: inMinutes(-52),
-    lastRestore: { kind: 'copy', triedAt: inMinutes(-190) },
   };
   await renderInTestApp(<ProtectionLine app={app} protection={protection} />);
   expect(screen.getAllByRole('definition').map(it => it.textContent)).toEqual([
@@ -21,7 +20,6 @@ it('shows how much could be lost, and what the last restore checked', async () =
     '1 h',
     expect.stringMatching(/^in \d min$/),
     '52 min ago',
-    expect.stringMatching(/^3 h ago\. A copy .* has not opened them\.$/),
   ]);
 });
 
@@ -30,12 +28,13 @@ it('offers no first schedule in the fleet while a scheduled set is awaited', asy
     state: 'unknown',
     reason: '',
     schedule: { ...schedule, intervalSeconds: 5400 },
+    test: { state: 'readable', reason: '', testedAt: inMinutes(-190) },
   };
   const { container } = await renderInTestApp(
     <ProtectionLine isCell app={app} protection={protection} />,
   );
   expect(container).toHaveTextContent(
-    /Interval: 90 min · Next: in \d minRestore never tried/,
+    /Interval: 90 min · Next: in \d minRestore test: Files readable 3 h ago/,
   );
   expect(screen.getByRole('button')).not.toHaveTextContent('Set a schedule');
 });

@@ -16,6 +16,7 @@ import { SetSchedule } from '../backups/SetSchedule';
 import { GuideLinks } from '../manual/GuideLinks';
 import { ProtectionFacts, ShortProtectionFacts } from './ProtectionFacts';
 import { SurvivalTable } from './SurvivalTable';
+import { TestLine } from './TestLine';
 import { ToolRestores } from './ToolRestores';
 
 /** The states that the filter Not protected selects. */
@@ -56,9 +57,14 @@ const useStyles = makeStyles(
 );
 
 /** What only the app's tab shows. A failing tool is listed even if another copy protects the app. */
-function Details(props: { cluster: string; protection: Protection }) {
-  const { cluster, protection } = props;
-  const { state, reason, tools = [], restores, volumes } = protection;
+function Details(props: {
+  app: AppRef;
+  protection: Protection;
+  isOutdated?: boolean;
+}) {
+  const { protection, isOutdated } = props;
+  const { cluster, namespace, name } = props.app;
+  const { state, reason, tools = [], restores, volumes, test } = protection;
   const classes = useStyles();
   const tones = useToneStyles();
   const failures = new Set(
@@ -75,6 +81,13 @@ function Details(props: { cluster: string; protection: Protection }) {
         ))}
       <ToolRestores cluster={cluster} restores={restores} />
       {state !== 'no-data' && <ProtectionFacts protection={protection} />}
+      {test && (
+        <TestLine
+          app={{ cluster, namespace, name }}
+          status={test}
+          isOutdated={isOutdated}
+        />
+      )}
       {volumes && <SurvivalTable volumes={volumes} />}
     </>
   );
@@ -130,7 +143,10 @@ export function ProtectionLine(props: {
         </div>
       )}
       {isCell && state !== 'no-data' && (
-        <ShortProtectionFacts protection={protection} />
+        <ShortProtectionFacts
+          protection={protection}
+          isOutdated={props.isOutdated}
+        />
       )}
       {isCell && firstLoss && (
         <div className={classes.age}>
@@ -141,12 +157,13 @@ export function ProtectionLine(props: {
         <SetSchedule
           app={app}
           present={schedule?.text}
+          tests={isCell ? undefined : protection.test}
           isChange={
             Boolean(schedule) || (mayBeScheduled && !protection.schedule)
           }
         />
       )}
-      {!isCell && <Details cluster={app.cluster} protection={protection} />}
+      {!isCell && <Details {...props} protection={protection} />}
     </div>
   );
 }

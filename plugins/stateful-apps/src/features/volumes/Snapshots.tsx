@@ -3,6 +3,7 @@ import {
   AppView,
   ClaimView,
   SnapshotView,
+  statefulAppsBackupRehearsePermission,
 } from '@stateful-apps/backstage-plugin-common';
 import { setNameOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { useState } from 'react';
@@ -10,12 +11,16 @@ import { Age } from '../../components/Age';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
 import { TextButton } from '../../components/TextButton';
+import { useToneStyles } from '../../components/useToneStyles';
+import { useAccess } from '../../hooks/useAccess';
 import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 import { RetainedSets } from './RetainedSets';
 import { OfferButtons } from '../operations/OfferButtons';
+import { TestButton } from '../protection/TestButton';
+import { TEST_TONES } from '../protection/testModel';
 import { ClaimTable } from './ClaimTable';
 
 const COLUMNS = ['name', 'replica', 'age', 'size', 'state', 'policy'] as const;
@@ -46,9 +51,41 @@ function stateText(
     .join(' · ');
 }
 
+/** How the snapshot's restore test ended, or that one is running. */
+function TestMark({
+  view,
+  snapshot,
+}: {
+  view: AppView;
+  snapshot: SnapshotView;
+}) {
+  const t = useText();
+  const tones = useToneStyles();
+  const { running, last = running } = view.protection?.test ?? {};
+  const isDatabase = last !== undefined && last.engine !== 'files';
+  const ended =
+    snapshot.test === 'passed' && !isDatabase ? 'readable' : snapshot.test;
+  const isRunning =
+    running?.copy === setNameOf(snapshot) &&
+    running.ordinal === snapshot.ordinal;
+  const result = isRunning ? 'running' : ended;
+  if (!result) return null;
+  return (
+    <div className={tones[TEST_TONES[result]]}>
+      {t(`volumes.snapshots.tested.${result}`)}
+    </div>
+  );
+}
+
 /** A set's own operations are offered once, in its first row. */
-function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
-  const { ordinal } = props.snapshot;
+function SnapshotActions(props: {
+  view: AppView;
+  snapshot: SnapshotView;
+  isFirst: boolean;
+  mayTest: boolean;
+}) {
+  const { ref, protection } = props.view;
+  const { ordinal, name, state } = props.snapshot;
   const set = setNameOf(props.snapshot);
   const t = useText();
   const restore = (label: string, only?: number) => (
@@ -66,6 +103,20 @@ function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
         of="copy-snapshot"
         matches={it => it.snapshot === set && it.ordinal === ordinal}
       />
+      {props.mayTest && state === 'ready' && (
+        <TestButton
+          app={ref}
+          request={{ snapshot: set, ordinal }}
+          disabled={protection?.test?.running !== undefined}
+          variant="outlined"
+          style={{ margin: '4px 12px 4px 0', fontWeight: 'bold' }}
+          aria-label={t('restoreTests.startCopyLabel', {
+            name: visibleText(name),
+          })}
+        >
+          {t('restoreTests.startCopy')}
+        </TestButton>
+      )}
       {props.isFirst && restore(t('volumes.snapshots.restoreAll'))}
       {props.isFirst && (
         <OfferButtons
@@ -82,7 +133,13 @@ function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
 export function Snapshots({ view }: { view: AppView }) {
   const t = useText();
   const [shown, setShown] = useState(PAGE_ROWS);
+  const { isDenied } = useAccess(view.ref);
   if (!view.snapshots) return null;
+  // A Consul is tested from its backups.
+  const mayTest =
+    view.kind !== 'consul' &&
+    view.protection?.test !== undefined &&
+    !isDenied(statefulAppsBackupRehearsePermission);
   const { items, omitted, unavailable, notRestored } = view.snapshots;
   const title = t('volumes.snapshots.title');
   return (
@@ -112,9 +169,14 @@ export function Snapshots({ view }: { view: AppView }) {
               `${view.ref.name}-${item.ordinal}`,
               <Age instant={item.takenAt ?? ''} />,
               item.bytes ? formatBytes(item.bytes) : '–',
-              stateText(item, t),
+              <>
+                {stateText(item, t)}
+                <TestMark view={view} snapshot={item} />
+              </>,
               visibleText(item.deletionPolicy ?? t('volumes.unknown')),
               <SnapshotActions
+                view={view}
+                mayTest={mayTest}
                 snapshot={item}
                 isFirst={
                   items.find(it => setNameOf(it) === setNameOf(item)) === item

@@ -183,7 +183,7 @@ function planConsulRecoveries(
         ? 'The restore itself: no backup is known. Take one.'
         : noSpace,
     leftOut: [
-      'Whether a backup can be read, and fits in memory. A rehearsal tests that.',
+      'Whether a backup can be read, and fits in memory. A restore test shows that.',
       'Whether a backup fits on the disks of new servers. The restore checks that first.',
     ],
   };

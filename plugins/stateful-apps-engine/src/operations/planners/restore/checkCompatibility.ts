@@ -62,7 +62,7 @@ export function checkCompatibility(
   return result(
     'pass',
     newer
-      ? `The backup is from Consul ${version}, and ${newer.name} runs the newer ${newer.build}. HashiCorp supports a restore only into the same version, so rehearse it first.`
+      ? `The backup is from Consul ${version}, and ${newer.name} runs the newer ${newer.build}. HashiCorp supports a restore only into the same version, so test the backup first.`
       : `The backup and the servers are all Consul ${version}.`,
   );
 }

@@ -127,7 +127,7 @@ function planCopySnapshot(
   const refuse = (why: string) => storageGuard(subject, 'fail', why);
   if (set.app.kind === 'consul')
     return refuse(
-      "Consul's volumes are not copied. Compare or rehearse one of its backups instead.",
+      "Consul's volumes are not copied. Compare or test one of its backups instead.",
     );
   const known = knownSnapshots(subject);
   if ('guard' in known) return known;
