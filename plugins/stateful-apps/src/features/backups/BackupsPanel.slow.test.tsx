@@ -241,7 +241,9 @@ describe('BackupsPanel', () => {
       `Not available: Back up now, Download, Restore. ${why}`,
     );
     expect(
-      screen.queryByText(/^(Back up now|Download|Restore.*|Compare.*)$/),
+      screen.queryByText(
+        /^(Back up now|Download|Restore(?! test).*|Compare.*)$/,
+      ),
     ).toBeNull();
   });
 

@@ -15,7 +15,6 @@ import {
   AdviceSource,
   AppRef,
   RepairRun,
-  RestoreTestStatus,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   annotateCommand,
@@ -258,7 +257,7 @@ function ScheduleForm(props: {
 export function ScheduleDialog(props: {
   app: App;
   present?: string;
-  tests?: RestoreTestStatus;
+  tests?: { schedule?: string };
   onClose: () => void;
 }) {
   const { app, present, tests, onClose } = props;

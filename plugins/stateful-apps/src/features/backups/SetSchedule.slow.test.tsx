@@ -41,7 +41,7 @@ describe('setting a schedule', () => {
       <SetSchedule
         app={inputs.ref}
         present={present}
-        tests={{ state: 'never', reason: '', schedule: '1d' }}
+        tests={{ schedule: '1d' }}
       />,
     );
     await user.click(await screen.findByText('Set a schedule'));

@@ -1,8 +1,4 @@
-import {
-  AdviceSource,
-  AppRef,
-  RestoreTestStatus,
-} from '@stateful-apps/backstage-plugin-common';
+import { AdviceSource, AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useState } from 'react';
 import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
@@ -19,7 +15,7 @@ export function SetSchedule(props: {
   /** The schedule that applies now. */
   present?: string;
   /** If given, the dialog also has the schedule of restore tests. */
-  tests?: RestoreTestStatus;
+  tests?: { schedule?: string };
 }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);

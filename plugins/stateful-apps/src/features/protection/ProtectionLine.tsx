@@ -85,6 +85,7 @@ function Details(props: {
         <TestLine
           app={{ cluster, namespace, name }}
           status={test}
+          said={reason}
           isOutdated={isOutdated}
         />
       )}
@@ -157,7 +158,7 @@ export function ProtectionLine(props: {
         <SetSchedule
           app={app}
           present={schedule?.text}
-          tests={isCell ? undefined : protection.test}
+          tests={isCell ? undefined : { schedule: protection.test?.schedule }}
           isChange={
             Boolean(schedule) || (mayBeScheduled && !protection.schedule)
           }

@@ -80,6 +80,8 @@ function Accept({ app, id }: { app: AppRef; id: string }) {
 export function TestLine(props: {
   app: AppRef;
   status: RestoreTestStatus;
+  /** What the page already says above it. */
+  said?: string;
   isOutdated?: boolean;
 }) {
   const { app, status, isOutdated } = props;
@@ -125,7 +127,7 @@ export function TestLine(props: {
           </TextButton>
         )}
       </div>
-      {!isWell && (
+      {!isWell && !props.said?.includes(reason) && (
         <div>
           <GuideLinks text={visibleSentence(reason)} />
         </div>

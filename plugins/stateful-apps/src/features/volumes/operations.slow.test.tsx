@@ -6,6 +6,7 @@ import {
   withSnapshots,
 } from '@stateful-apps/engine/testUtils';
 import { screen, waitFor, within } from '@testing-library/react';
+import { http, HttpResponse } from 'msw';
 import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { mockServer } from '../../__testUtils__/mockServer';
@@ -145,6 +146,29 @@ describe('volume operations', () => {
     expect(screen.getByLabelText('Restore web-0 from first')).toBeVisible();
     expect(screen.getAllByText('Delete set…')).toHaveLength(2);
     expect(older).not.toBeInTheDocument();
+  });
+
+  it('marks a tested snapshot, and tests the chosen one', async () => {
+    const backend = show('/?tab=volumes', withSnapshots);
+    const [view] = backend.views;
+    const test = { state: 'never', reason: '' } as const;
+    view.protection = { state: 'unprotected', reason: '', test };
+    const [first, second] = view.snapshots!.items;
+    first.test = 'failed';
+    second.test = 'passed';
+    const bodies: unknown[] = [];
+    server.use(
+      http.post('*/restore-tests', async ({ request }) => {
+        bodies.push(await request.json());
+        return HttpResponse.json({}, { status: 202 });
+      }),
+    );
+    const row = (await screen.findByText('files readable')).closest('tr')!;
+    expect(screen.getByText('failed its restore test')).toBeVisible();
+    await user.click(within(row).getByText('Test'));
+    await waitFor(() =>
+      expect(bodies).toEqual([{ snapshot: 'first', ordinal: second.ordinal }]),
+    );
   });
 
   it('does not conclude from missing snapshots that there is no backup', async () => {
