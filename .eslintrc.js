@@ -51,8 +51,8 @@ const ALLOWED_IMPORTS = {
 const LAYERS = {
   common: `model lib members input backups kubernetes fleet views create setup
     operations restoreTests api entities`,
-  engine: `probe logs status protection backups forecast operations recommendations create
-    setup notifications history deletedApps apps actions`,
+  engine: `probe logs status protection backups forecast operations restoreTests
+    recommendations create setup notifications history deletedApps apps actions`,
   'engine/operations': 'facts steps judge planners plan run status',
   'engine/operations/judge': 'prechecks risks dryRuns',
   'engine/operations/planners': `shared pods peers volumes snapshots settings

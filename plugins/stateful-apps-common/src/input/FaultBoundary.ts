@@ -15,6 +15,7 @@ export const FAULT_EFFECTS = {
   'backup-size': 'Backups have the default size limit',
   snapshots: 'Scheduled snapshots are disabled',
   'snapshot-retention': 'No scheduled snapshot expires',
+  'restore-tests': 'Unattended restore tests are disabled',
   'history-retention': 'No history expires',
   notifications: 'Notifications use their default settings',
   protection:

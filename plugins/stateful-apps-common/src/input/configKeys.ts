@@ -83,6 +83,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     ...keys('enabled', 'schedule'),
     retention: keys('last', 'daily', 'weekly'),
   },
+  restoreTests: keys('unattended', 'schedule', 'maxGiB', 'priorityClassName'),
   protection: keys('mustSurvive'),
   velero: keys('namespaces'),
   adoptDatabaseOf: true,

@@ -16,6 +16,8 @@ export interface SnapshotDriver {
   }>;
   /** Set if it copies the live files one after another. */
   isNotAtomic?: true;
+  /** How many snapshots a volume can have by default. */
+  maxSnapshots?: number;
   /** A parameter that the StorageClass needs, and what happens without it. */
   requires?: { key: string; value: RegExp; otherwise: string };
 }
@@ -51,7 +53,7 @@ export const SNAPSHOT_DRIVERS: readonly SnapshotDriver[] = [
     unless: [when('type', /^backup$/, 'remote')],
   },
   { name: /(^|\.)(rbd|cephfs)\.csi\.ceph\.com$/, location: 'storage' },
-  { name: /^csi\.vsphere\.vmware\.com$/, location: 'storage' },
+  { name: /^csi\.vsphere\.vmware\.com$/, location: 'storage', maxSnapshots: 3 },
   {
     name: /^pxd\.portworx\.com$/,
     location: 'storage',

@@ -51,6 +51,7 @@ export * from './scheduling';
 export * from './snapshotCopy';
 export * from './snapshots';
 export * from './streams';
+export * from './testRecords';
 export * from './timeline';
 export * from './trends';
 export * from './view';

@@ -26,6 +26,7 @@ import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
 import { EndpointSliceFacts, ServiceFacts } from './services';
 import { SnapshotInputs, SnapshotScheduleInputs } from './snapshots';
+import { RestoreTestInputs } from './testRecords';
 import { AppView, IdentityView } from './view';
 import {
   CopyLocation,
@@ -324,6 +325,7 @@ export interface AppInputs extends ToolInputs, SharedFacts {
   };
   /** The newest trial under this app's name, with the UID of the app that it was for, if known. */
   restoreTrial?: RestoreTrial & { setUid?: string };
+  restoreTests?: RestoreTestInputs;
   /** Absent for Consul, whose schedule takes backups. */
   snapshotSchedule?: SnapshotScheduleInputs;
   /** `statefulApps.defaultLabels` and `defaultAnnotations`. */

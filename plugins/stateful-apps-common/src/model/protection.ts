@@ -158,7 +158,7 @@ export interface RestoreTrial {
   /**
    * - `restore`: a restore of volumes or of a Consul backup finished. Putting back replaced volumes does not count.
    * - `rehearsal`: a Consul backup was restored in a scratch pod.
-   * - `copy`: a pod started with a copy of a snapshot. The app did not open its files.
+   * - `copy`: no longer reported.
    */
   kind: 'restore' | 'rehearsal' | 'copy';
   triedAt: string;

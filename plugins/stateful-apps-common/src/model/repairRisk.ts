@@ -18,6 +18,7 @@ export const REPAIR_RISKS = {
   GossipKeyUnverified: { isLoss: false },
   LowMemory: { isLoss: true },
   ConsulDowngrade: { isLoss: true },
+  CopyFailedTest: { isLoss: true },
   PartialRestore: { isLoss: false },
   RestoredFilesChanged: { isLoss: false },
   DisruptionBudgetExceeded: { isLoss: true },

@@ -19,7 +19,7 @@ export interface RestoreTestCounts {
  * - Passed, with a note: `Shrunk` if less than half is left since the last pass.
  * - Failed: `Damaged`, `NoFiles`, or `Emptied` if all tables or files are gone since the last pass.
  * - Not tested, from the pod: `NoProgram`, `OutOfMemory`, `NoAccess`, `NotOpened` if the engine refused without a sign of damage, and `NoResult`.
- * - Not tested, from the cluster: `SnapshotRefused` by the driver, `NotStarted`, `TimedOut`, and `GaveWay` to an operation, a set or a drain.
+ * - Not tested, from the cluster: `SnapshotRefused` by the driver, `NotStarted`, `NotAllowed`, `TimedOut`, and `GaveWay` to an operation, a set or a drain.
  *
  * @public
  */
@@ -35,6 +35,7 @@ export type RestoreTestCode =
   | 'NoResult'
   | 'SnapshotRefused'
   | 'NotStarted'
+  | 'NotAllowed'
   | 'TimedOut'
   | 'GaveWay';
 
@@ -95,6 +96,8 @@ export interface RestoreTestStatus {
   testedAt?: string;
   /** That test. Only in an app's view. */
   last?: RestoreTest;
+  /** Set if the test before `last` had the same result: on another copy, or for a cause that may pass. Only in an app's view. */
+  isRepeated?: true;
   /** Only in an app's view. */
   running?: RestoreTest;
   /** The schedule of unattended tests, as it is written. Absent if none runs. Only in an app's view. */

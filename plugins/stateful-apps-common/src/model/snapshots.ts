@@ -68,6 +68,8 @@ export interface VolumeSnapshotClassFacts extends ObjectFacts {
   deletionPolicy: string;
   /** The parameters that `SNAPSHOT_DRIVERS` reads and `clusterid`, with their keys in lower case. */
   parameters?: Record<string, string>;
+  /** Set if `stateful-apps.io/allow-restore-tests` is true. */
+  allowsTests?: true;
   /** What `stateful-apps.io/copy-location` states. */
   copyLocation?: CopyLocation | 'invalid';
 }
@@ -135,6 +137,8 @@ export interface SnapshotView {
   isAfterLoss?: true;
   /** Set if it has data that a later restore has replaced. */
   isSuperseded?: true;
+  /** The result of its last restore test. */
+  test?: 'passed' | 'failed';
 }
 
 /** @public */

@@ -16,3 +16,4 @@ export {
   storeAlert,
   toolAlert,
 } from './protectionNotices';
+export { testAlert } from './testNotices';

@@ -202,6 +202,8 @@ export const protectionAlert: AlertRule = (
   const isCovered =
     verdict.state === 'needs-person' ||
     isFailing(schedule) ||
+    code === 'TestFailed' ||
+    code === 'TestRefused' ||
     failingTools(view).length > 0 ||
     (loss && !loss.warning);
   if (!(told ?? isRevealed) || isCovered || isBlind(view)) return undefined;

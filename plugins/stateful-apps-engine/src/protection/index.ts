@@ -4,3 +4,6 @@
 export { reportsLeftMs } from './reports';
 export { toolCopiesOf, toolRestores } from './restores';
 export { NO_SNAPSHOT_CRDS } from './sources/snapshots';
+export type { TestOutcome } from './tests/judgeTest';
+export { supersededTests } from './tests/testHistory';
+export { isAcceptable } from './tests/testStatus';

@@ -10,6 +10,7 @@ import { toolRestores } from './restores';
 import { isScheduled, judge, Judged } from './rules';
 import { describeRetention } from './sources/describeRetention';
 import { annotatedSchedule } from './sources/ownSchedule';
+import { testStatus } from './tests/testStatus';
 
 /** Whether no schedule of this plugin would protect the app. */
 export function isNotSchedulable(context: AssessContext): boolean {
@@ -40,7 +41,9 @@ function lastRestoreOf({
   set,
   inputs,
 }: AssessContext): RestoreTrial | undefined {
-  if (!inputs.restoreTrial) return undefined;
+  // Earlier releases also recorded a copy whose pod only started.
+  if (!inputs.restoreTrial || inputs.restoreTrial.kind === 'copy')
+    return undefined;
   const { setUid, ...trial } = inputs.restoreTrial;
   const isOwn = setUid
     ? setUid === appUidOf(set)
@@ -76,6 +79,7 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
       : reports.find(it => it.schedule ?? it.isScheduled)?.schedule;
   const isOwn = schedule && !schedule.tool;
   const lastRestore = lastRestoreOf(context);
+  const test = judged.state === 'no-data' ? undefined : testStatus(context);
   const { survives, volumes } = currentCopies(context);
   const tools = judged.state === 'no-data' ? [] : toolStatuses(context);
   return {
@@ -88,6 +92,7 @@ export const protectionOf = memoize((context: AssessContext): Protection => {
     ...(schedule && { schedule }),
     ...(!isOwn && isSchedulable(context, judged) && { isSchedulable: true }),
     ...(lastRestore && { lastRestore }),
+    ...(test && { test }),
     ...(survives && !lacksData && { survives, volumes }),
     ...(tools.length > 0 && { tools }),
     ...(restores.length > 0 && { restores }),

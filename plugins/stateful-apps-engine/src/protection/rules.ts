@@ -8,6 +8,7 @@ import { Report } from './evidence/Source';
 import { judgeCopies } from './judgeCopies';
 import { findGap, reportsOf } from './reports';
 import { declaredTool } from './sources/snapscheduler';
+import { testStatus, whyRefused } from './tests/testStatus';
 
 export type Judged = Pick<
   Protection,
@@ -58,6 +59,17 @@ const noData: Finder = context => {
     : undefined;
 };
 
+const testFailed: Finder = context => {
+  const test = testStatus(context);
+  return test?.state === 'failed' ? { reason: test.reason } : undefined;
+};
+
+/** It lowers only a state that rests on the snapshots. */
+const testRefused: Finder = context => {
+  const reason = inCopies(context, 'Covered') && whyRefused(context);
+  return reason ? { reason } : undefined;
+};
+
 /** The reports that can cover the app. A tool that copies PVCs cannot, if the data is elsewhere. */
 function fitting(context: AssessContext): Report[] {
   return reportsOf(context).filter(
@@ -85,6 +97,8 @@ const RULES: ReadonlyArray<[ProtectionCode, ProtectionState, Finder]> = [
   ['DataLost', 'failing', dataLost],
   ['DataUnconfirmed', 'unknown', dataUnconfirmed],
   ['NoData', 'no-data', noData],
+  ['TestFailed', 'failing', testFailed],
+  ['TestRefused', 'unknown', testRefused],
   ['Covered', 'protected', inCopies],
   ['ScheduleFailing', 'failing', inGaps],
   ['ToolFailing', 'failing', inGaps],

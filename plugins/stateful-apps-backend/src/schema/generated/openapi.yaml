@@ -28,8 +28,9 @@ paths:
         - name: search
           in: query
           allowReserved: true
-          description: Text to find in the name, namespace, cluster or status message, or
-            the name of a pod, PVC or PersistentVolume. Case-insensitive.
+          description: Text to find in the name, namespace, cluster or status message, the
+            name of a pod, PVC or PersistentVolume, or a protection state.
+            Case-insensitive.
           schema:
             type: string
             maxLength: 100
@@ -1342,8 +1343,8 @@ paths:
       operationId: AcceptRestoreTest
       summary: Accepts that the data which a failed test misses is gone
       description: For users only, and not through another plugin. Requires
-        stateful-apps.backup.restore. Later tests no longer compare with the
-        earlier data.
+        stateful-apps.backup.restore and enabled repairs. Later tests no longer
+        compare with the earlier data.
       responses:
         "200":
           description: The test
@@ -1365,8 +1366,8 @@ paths:
     get:
       operationId: ListRestoreTests
       summary: The restore tests of all apps, newest first
-      description: Covers the apps on which the caller has stateful-apps.app.read. A
-        page can be short or empty, so continue until nextCursor is absent.
+      description: Covers the apps on which the caller has stateful-apps.app.read.
+        Tests are kept for 400 days.
       parameters:
         - $ref: "#/components/parameters/testsSince"
         - $ref: "#/components/parameters/testsLimit"
@@ -2657,8 +2658,7 @@ components:
 
             - `rehearsal`: a Consul backup was restored in a scratch pod.
 
-            - `copy`: a pod started with a copy of a snapshot. The app did not
-            open its files.
+            - `copy`: no longer reported.
           type: string
           enum:
             - restore
@@ -2686,6 +2686,10 @@ components:
         last:
           description: That test. Only in an app's view.
           $ref: "#/components/schemas/RestoreTest"
+        isRepeated:
+          description: "Set if the test before `last` had the same result: on another
+            copy, or for a cause that may pass. Only in an app's view."
+          type: boolean
         running:
           description: Only in an app's view.
           $ref: "#/components/schemas/RestoreTest"
@@ -2787,8 +2791,8 @@ components:
         `NoResult`.
 
         - Not tested, from the cluster: `SnapshotRefused` by the driver,
-        `NotStarted`, `TimedOut`, and `GaveWay` to an operation, a set or a
-        drain.
+        `NotStarted`, `NotAllowed`, `TimedOut`, and `GaveWay` to an operation, a
+        set or a drain.
       type: string
       enum:
         - Shrunk
@@ -2802,6 +2806,7 @@ components:
         - NoResult
         - SnapshotRefused
         - NotStarted
+        - NotAllowed
         - TimedOut
         - GaveWay
     RestoreTestEngine:
@@ -5167,6 +5172,12 @@ components:
         isSuperseded:
           description: Set if it has data that a later restore has replaced.
           type: boolean
+        test:
+          description: The result of its last restore test.
+          type: string
+          enum:
+            - passed
+            - failed
       required:
         - name
         - claim
@@ -6234,6 +6245,7 @@ components:
         - GossipKeyUnverified
         - LowMemory
         - ConsulDowngrade
+        - CopyFailedTest
         - PartialRestore
         - RestoredFilesChanged
         - DisruptionBudgetExceeded
@@ -7388,6 +7400,13 @@ components:
         error:
           description: Why it failed.
           type: string
+        code:
+          description: Set if it failed. Only `Damaged` is the backup's fault; with any
+            other code, the backup is not tested.
+          $ref: "#/components/schemas/RestoreTestCode"
+        isRetest:
+          description: Set if it follows a rehearsal that found damage, with a new backup.
+          type: boolean
       required:
         - id
         - backupId

@@ -550,6 +550,7 @@ export interface components {
             reason: string;
             testedAt?: components["schemas"]["Instant"];
             last?: components["schemas"]["RestoreTest"];
+            isRepeated?: boolean;
             running?: components["schemas"]["RestoreTest"];
             schedule?: string;
             nextAt?: components["schemas"]["Instant"];
@@ -573,7 +574,7 @@ export interface components {
             startedBy?: string;
             acceptedBy?: string;
         };
-        RestoreTestCode: "Shrunk" | "Damaged" | "NoFiles" | "Emptied" | "NoProgram" | "OutOfMemory" | "NoAccess" | "NotOpened" | "NoResult" | "SnapshotRefused" | "NotStarted" | "TimedOut" | "GaveWay";
+        RestoreTestCode: "Shrunk" | "Damaged" | "NoFiles" | "Emptied" | "NoProgram" | "OutOfMemory" | "NoAccess" | "NotOpened" | "NoResult" | "SnapshotRefused" | "NotStarted" | "NotAllowed" | "TimedOut" | "GaveWay";
         RestoreTestEngine: "postgresql" | "mysql" | "redis" | "mongodb" | "etcd" | "consul" | "files";
         RestoreTestCounts: {
             tables?: components["schemas"]["Count"];
@@ -1171,6 +1172,7 @@ export interface components {
             isImported?: boolean;
             isAfterLoss?: boolean;
             isSuperseded?: boolean;
+            test?: "passed" | "failed";
         };
         SnapshotCopyView: {
             pod: string;
@@ -1410,7 +1412,7 @@ export interface components {
             isRequired?: boolean;
             rejections?: string[];
         };
-        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "EmptyStart" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
+        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "EmptyStart" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "CopyFailedTest" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
         RepairWait: {
             until: string;
             sentence: string;
@@ -1682,6 +1684,8 @@ export interface components {
             counts?: components["schemas"]["SnapshotCounts"];
             note?: string;
             error?: string;
+            code?: components["schemas"]["RestoreTestCode"];
+            isRetest?: boolean;
         };
         BackupDiff: {
             backupId: string;

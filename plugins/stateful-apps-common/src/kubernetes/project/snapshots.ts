@@ -4,6 +4,7 @@ import { asName, asRecord, asText, asTimestamp } from '../../lib/json';
 import {
   ClaimFacts,
   SNAPSHOT_KEYS,
+  TEST_KEYS,
   SnapshotContentFacts,
   VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
@@ -198,6 +199,9 @@ export function projectVolumeSnapshotClass(
     ...meta.facts,
     driver,
     ...projectDriverParameters(driver, meta.object.parameters),
+    ...(/^\s*true\s*$/i.test(String(annotations?.[TEST_KEYS.allow])) && {
+      allowsTests: true,
+    }),
     ...projectLocation(annotations?.[ANNOTATION_COPY_LOCATION]),
     isDefault:
       annotations?.['snapshot.storage.kubernetes.io/is-default-class'] ===

@@ -127,6 +127,10 @@ export const RISK_RULES: Record<RepairRiskCode, RiskRule> = {
     remedy:
       '[Restore a backup](operations.md#if-a-pod-does-not-recover) instead.',
   },
+  CopyFailedTest: {
+    meaning: 'Restores a copy that failed its [restore test](restore-tests.md)',
+    remedy: 'Choose a copy that passed.',
+  },
   PartialRestore: {
     meaning:
       'Restores a [snapshot](snapshots.md) on only some replicas of an unknown app, or a set that lacks a PVC',

@@ -44,7 +44,7 @@ export interface Loss extends Omit<ClaimLoss, 'state'> {
 /** Whether a snapshot holds the data that its PVC should have. */
 export function hasExpectedData(
   context: AssessContext,
-  snapshot: Pick<VolumeSnapshotFacts, 'claim' | 'takenAt' | 'auto'>,
+  snapshot: { claim?: string } & Parameters<typeof dataOfSnapshot>[1],
 ): boolean {
   const lineage = lineagesOf(context).get(snapshot.claim ?? '');
   return !lineage || dataOfSnapshot(lineage, snapshot) === lineage.expected;

@@ -1,4 +1,4 @@
-import { DataSpan, RecordedClaim, VolumeSnapshotFacts } from '../../common';
+import { DataSpan, RecordedClaim } from '../../common';
 
 /** A record of this release, which names its data. */
 export type VolumeLineage = RecordedClaim & {
@@ -54,5 +54,5 @@ export function dataAt(
 
 export const dataOfSnapshot = (
   lineage: VolumeLineage,
-  { takenAt, auto }: Pick<VolumeSnapshotFacts, 'takenAt' | 'auto'>,
+  { takenAt, auto }: { takenAt?: string; auto?: { claimUid: string } },
 ): string | undefined => dataAt(lineage, takenAt, auto?.claimUid);

@@ -16,6 +16,7 @@ import { AssessContext } from '../context';
 import { isSuperseded, knownRestores } from './restores';
 import { retainedSetsView } from './importCommands';
 import { snapshotCopyView } from './snapshotCopy';
+import { testResultOf } from './testResults';
 
 /** Another tool can keep thousands of single snapshots, and every view carries the list. */
 export const LISTED = 100;
@@ -94,11 +95,15 @@ export const usableSnapshots = memoize(
     ),
 );
 
-/** The usable snapshots that may be suggested: all but those whose data a restore has replaced. */
+/** The usable snapshots that may be suggested: all but those whose data a restore has replaced. Those that failed a test come last. */
 export const currentSnapshots = memoize(
   (context: AssessContext): readonly VolumeSnapshotFacts[] => {
     const restores = knownRestores(context.inputs);
-    return usableSnapshots(context).filter(it => !isSuperseded(restores, it));
+    const rank = (it: VolumeSnapshotFacts) =>
+      Number(testResultOf(context.inputs, it) === 'failed');
+    return usableSnapshots(context)
+      .filter(it => !isSuperseded(restores, it))
+      .sort((a, b) => rank(a) - rank(b));
   },
 );
 
@@ -191,6 +196,7 @@ function snapshotView(
     : inputs.snapshots?.classes?.find(it => it.name === className)
         ?.deletionPolicy;
   const state = isReady ? 'ready' : 'pending';
+  const test = testResultOf(inputs, facts);
   return {
     name,
     claim,
@@ -202,6 +208,7 @@ function snapshotView(
     set: facts.set,
     scheduledSet: facts.scheduledSet,
     deletionPolicy: content ? policy : ofClass,
+    ...(test && { test }),
     ...(facts.importedFrom && { isImported: true }),
     ...(isForeign(context, facts) && { isForeign: true }),
   };

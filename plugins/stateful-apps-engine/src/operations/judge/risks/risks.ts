@@ -193,6 +193,7 @@ type JudgedRisk = Exclude<
   | 'NodeBeingRemoved'
   | 'HostDataGivenUp'
   | 'LicenseUnverified'
+  | 'CopyFailedTest'
   | 'PartialRestore'
   | 'ReplicasMayDiffer'
   | 'RestoredFilesChanged'

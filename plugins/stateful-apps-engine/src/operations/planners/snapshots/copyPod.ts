@@ -1,6 +1,7 @@
 import type {
   Affinity,
   PersistentVolumeClaim,
+  PodSpec,
   SecurityContext,
   VolumeMount,
 } from 'kubernetes-types/core/v1';
@@ -9,6 +10,7 @@ import {
   COPY_POD,
   COPY_SECONDS,
   copyPodName,
+  ObjectMetadata,
   SCRATCH_DIR,
   StatefulSetFacts,
   temporarySpec,
@@ -76,17 +78,17 @@ function nearReplica(
   };
 }
 
-/** A pod that only sleeps. Its volumes are ephemeral, so Kubernetes creates their PVCs and deletes them with it. */
-export function copyPod(
+/**
+ * What a copy's pod and a test's pod share. The volumes are ephemeral, so Kubernetes creates their PVCs and deletes them with the pod.
+ *
+ * @param own - The metadata that marks its PVCs.
+ */
+export function snapshotPodSpec(
   context: AssessContext,
-  { snapshot, ordinal, targets, container }: CopyParts,
-): TemporaryPod {
-  const { set, inputs } = context;
-  const labels = { [COPY_KEYS.of]: set.name };
-  const annotations = {
-    [COPY_KEYS.snapshot]: snapshot,
-    [COPY_KEYS.ordinal]: String(ordinal),
-  };
+  { targets, container }: CopyParts,
+  { labels, annotations }: Partial<ObjectMetadata>,
+): PodSpec {
+  const { set } = context;
   const volumes = targets.map(target => {
     const claim = stagingClaim(context, target, '') as PersistentVolumeClaim;
     const metadata = {
@@ -104,30 +106,55 @@ export function copyPod(
   const mounts = targets.flatMap(it =>
     devices.includes(it) ? [] : mountsOf(set, container.name, it.volume),
   );
-  const { scratch, otherVolumes, command, dns } = COPY_POD;
-  const hasScratch = mounts.every(it => it.mountPath !== scratch.mountPath);
-  const spec = temporarySpec(set.podSettings, {
-    ...(dns as object),
-    // It ends what was started in the copy, even while no backend runs.
-    activeDeadlineSeconds: COPY_SECONDS,
+  return temporarySpec(set.podSettings, {
+    ...(COPY_POD.dns as object),
     schedulerName: set.scheduling?.schedulerName,
     affinity: nearReplica(set, targets[0]),
     containers: [
       {
         ...container,
-        command: [...command],
         securityContext: unprivileged(
           set.podSettings?.containers.find(it => it.name === container.name)
             ?.securityContext,
         ),
-        volumeMounts: [...mounts, ...(hasScratch ? [scratch] : [])],
+        volumeMounts: mounts,
         volumeDevices: devices.map(({ volume: name }) => ({
           name,
-          devicePath: `${otherVolumes}/${name}`,
+          devicePath: `${COPY_POD.otherVolumes}/${name}`,
         })),
       },
     ],
-    volumes: [...volumes, { name: scratch.name, emptyDir: SCRATCH_DIR }],
+    volumes,
   });
-  return temporaryPod(inputs, copyPodName(set.name), labels, spec);
+}
+
+/** A pod that only sleeps. */
+export function copyPod(
+  context: AssessContext,
+  parts: CopyParts,
+): TemporaryPod {
+  const { set, inputs } = context;
+  const { scratch, command } = COPY_POD;
+  const labels = { [COPY_KEYS.of]: set.name };
+  const annotations = {
+    [COPY_KEYS.snapshot]: parts.snapshot,
+    [COPY_KEYS.ordinal]: String(parts.ordinal),
+  };
+  const spec = snapshotPodSpec(context, parts, { labels, annotations });
+  const [container] = spec.containers;
+  const mounts = container.volumeMounts!;
+  const hasScratch = mounts.every(it => it.mountPath !== scratch.mountPath);
+  return temporaryPod(inputs, copyPodName(set.name), labels, {
+    ...spec,
+    // It ends what was started in the copy, even while no backend runs.
+    activeDeadlineSeconds: COPY_SECONDS,
+    containers: [
+      {
+        ...container,
+        command: [...command],
+        volumeMounts: [...mounts, ...(hasScratch ? [scratch] : [])],
+      },
+    ],
+    volumes: [...spec.volumes!, { name: scratch.name, emptyDir: SCRATCH_DIR }],
+  });
 }

@@ -1,22 +1,14 @@
 import {
   copyPodName,
   createCommand,
-  GuardResult,
-  listFirst,
   listNames,
-  repositoryOf,
   shellCommand,
-  StatefulSetFacts,
 } from '../../../common';
-import { identityAt } from '../../../status/contextQueries';
 import {
   enterCopyCommand,
   snapshotCopyView,
 } from '../../../status/volumes/snapshotCopy';
-import {
-  describeForeignOrigin,
-  replicaOfClaim,
-} from '../../../status/volumes/snapshots';
+import { describeForeignOrigin } from '../../../status/volumes/snapshots';
 import {
   definePlanner,
   OperationCase,
@@ -24,99 +16,16 @@ import {
 } from '../../facts/OperationCase';
 import { ephemeralClaims } from '../../steps/objects/ephemeralClaims';
 import { storageGuard, unreadGuard } from '../shared/claimGuards';
-import { CopyParts, copyPod } from './copyPod';
-import { knownSnapshots, replicaClaims } from './replicaClaims';
+import { chooseParts, mayLackSleep } from './copyParts';
+import { copyPod } from './copyPod';
+import { knownSnapshots } from './replicaClaims';
 import {
   noSuchSnapshot,
   restoreSources,
-  RestoreTarget,
   storageClassOf,
-  whyUnusable,
 } from './restoreSources';
 
 const UNTOUCHED = ['the StatefulSet, its pods and its PVCs', 'the snapshots'];
-
-/** The official images of etcd and NATS have only their own programs, and an unknown image may too. */
-function mayLackSleep({ app, workload }: StatefulSetFacts): boolean {
-  const name = workload?.image?.name ?? app.provider?.id;
-  return app.kind !== 'web' && (!name || /^(etcd|nats)$/i.test(name));
-}
-
-/** The first container that mounts the data, with the image that its copy runs. */
-function containerOf(
-  { context: { set, inputs }, facts }: OperationCase<'copyImage'>,
-  targets: readonly RestoreTarget[],
-): CopyParts['container'] | undefined {
-  const running = targets[0].slot.pod?.containers.filter(it => !it.init);
-  const { containers = running ?? [] } =
-    inputs.controllerRevisions.find(
-      it => it.name === set.status.updateRevision,
-    ) ?? {};
-  const mounting = containers.filter(({ name }) =>
-    set.templateMounts.some(
-      it => it.container === name && targets.some(t => t.volume === it.volume),
-    ),
-  );
-  const found =
-    mounting.find(it => it.name === set.app.data?.container) ??
-    mounting[0] ??
-    containers[0];
-  // The present image can be what broke the app, and may not read the older files.
-  const { images, revision } = targets[0].source.snapshot ?? {};
-  const wrote =
-    images?.[found?.name] ??
-    inputs.controllerRevisions
-      .find(it => it.name === revision)
-      ?.containers?.find(it => it.name === found?.name)?.image;
-  // The gateway allows only the app's own repository.
-  const isAllowed =
-    wrote && found && repositoryOf(wrote) === repositoryOf(found.image);
-  const image =
-    (mayLackSleep(set) && facts.copyImage) ||
-    (isAllowed ? wrote : found?.image);
-  return found && image ? { name: found.name, image } : undefined;
-}
-
-/** Pairs the PVCs of one replica, by default the first in the set, with their snapshots. */
-function chooseParts(
-  subject: OperationCase<'copyImage'>,
-  request: { snapshot: string; ordinal?: number },
-): (CopyParts & { lacking: string[] }) | GuardResult {
-  const { context } = subject;
-  const { set } = context;
-  const { snapshot } = request;
-  const refuse = (why: string) => storageGuard(subject, 'fail', why);
-  const all = restoreSources(context).filter(it => it.snapshot);
-  const single = all.find(it => it.name === snapshot);
-  const sources = single ? [single] : all.filter(it => it.set === snapshot);
-  if (sources.length === 0) return noSuchSnapshot(subject, snapshot);
-  const ordinals = [
-    ...new Set(sources.map(it => replicaOfClaim(set, it.claim))),
-  ].sort((a, b) => a - b);
-  const { ordinal = ordinals[0] } = request;
-  const claims = replicaClaims(context, [identityAt(context, ordinal)]);
-  const targets = claims.flatMap(claim => {
-    const source = sources.find(it => it.claim === claim.name);
-    return source ? { ...claim, source } : [];
-  });
-  if (!ordinals.includes(ordinal) || targets.length === 0)
-    return refuse(
-      `${snapshot} has no data that ${set.name}-${ordinal} writes. It has PVC ${listFirst(sources.map(it => it.claim))}.`,
-    );
-  const unusable = targets.map(it => whyUnusable(context, it)).find(Boolean);
-  if (unusable) return refuse(unusable);
-  const container = containerOf(subject, targets);
-  if (!container)
-    return storageGuard(
-      subject,
-      'unknown',
-      `The image of ${set.name} is unknown, because its ControllerRevision has not been read.`,
-    );
-  const lacking = claims.flatMap(({ name }) =>
-    targets.some(it => it.name === name) ? [] : name,
-  );
-  return { snapshot, ordinal, targets, container, lacking };
-}
 
 function planCopySnapshot(
   subject: OperationCase<'copyImage'>,
@@ -135,8 +44,11 @@ function planCopySnapshot(
     unreadGuard(subject, 'persistentvolumeclaims') ??
     unreadGuard(subject, 'storageclasses');
   if (unread) return unread;
-  const parts = chooseParts(subject, request);
-  if ('guard' in parts) return parts;
+  const parts = chooseParts(context, request);
+  if (!parts) return noSuchSnapshot(subject, request.snapshot);
+  if ('why' in parts) return storageGuard(subject, parts.result, parts.why);
+  if (mayLackSleep(set) && subject.facts.copyImage)
+    parts.container.image = subject.facts.copyImage;
   const existing = snapshotCopyView(context);
   if (existing?.state === 'deleting')
     return refuse(`Wait until the earlier pod ${existing.pod} is gone.`);

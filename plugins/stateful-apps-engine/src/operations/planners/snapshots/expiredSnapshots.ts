@@ -4,12 +4,15 @@ import {
   ClaimFacts,
   ClaimTemplateFacts,
   groupBy,
+  SNAPSHOT_DRIVERS,
+  testedAppOf,
   VolumeSnapshotFacts,
 } from '../../../common';
 import { AssessContext } from '../../../status/context';
 import { createContext } from '../../../status/createContext';
 import { findLosses, hasExpectedData } from '../../../status/losses/findLosses';
 import { majorityLoss } from '../../../status/members/majorityLoss';
+import { setsOfTests } from '../../../protection/tests/testHistory';
 import { ScheduledSet, scheduledSets } from './scheduledSets';
 
 /** A Pending PVC whose source is one of these VolumeSnapshots. Without its source, it is never bound. */
@@ -21,7 +24,8 @@ export function claimFilledFrom(
   names: readonly string[],
 ): ClaimFacts | undefined {
   return [...claims, ...pendingClaims].find(
-    it => it.sourceSnapshot && names.includes(it.sourceSnapshot),
+    // A restore test gives way.
+    it => names.includes(it.sourceSnapshot ?? '') && !testedAppOf(it),
   );
 }
 
@@ -75,6 +79,26 @@ function beforeLosses(
   );
 }
 
+/** Whether each PVC of a set can still get a new snapshot if that set stays beside the others. */
+function leavesRoom(
+  { inputs, claims, persistentVolumes }: AssessContext,
+  set: ScheduledSet,
+  expired: readonly ScheduledSet[],
+): boolean {
+  const staying = inputs.snapshots!.items.filter(
+    it =>
+      !it.deletionTimestamp &&
+      expired.every(other => other === set || other.name !== it.set),
+  );
+  return set.snapshots.every(({ claim = '' }) => {
+    const { driver = '' } =
+      persistentVolumes.get(claims.get(claim)?.volumeName ?? '') ?? {};
+    const { maxSnapshots = Infinity } =
+      SNAPSHOT_DRIVERS.find(it => it.name.test(driver)) ?? {};
+    return staying.filter(it => it.claim === claim).length < maxSnapshots;
+  });
+}
+
 /**
  * The snapshots that retention deletes after a set has ended. It considers
  * only the sets that this installation's schedule took of this app.
@@ -95,6 +119,7 @@ export function expiredSnapshots(
     it => it.installation === installation,
   );
   const complete = sets.filter(it => it.isComplete);
+  const context = createContext(inputs);
   const kept = new Set([
     ...(retention ? sets.slice(0, 1) : sets),
     complete.find(set => set.snapshots.every(it => !it.isOfUnhealthyApp)),
@@ -105,10 +130,15 @@ export function expiredSnapshots(
     ...newestPerVolume(sets),
     // A quorum is restored only from a whole set.
     ...newestPerVolume(complete),
-    ...beforeLosses(createContext(inputs), sets),
+    ...beforeLosses(context, sets),
     // A snapshot that was ready once may become ready again.
     ...sets.filter(set => set.snapshots.some(it => !it.isReady)),
   ]);
+  for (const name of setsOfTests(context)) {
+    const expired = sets.filter(it => !kept.has(it));
+    const set = expired.find(it => it.name === name);
+    if (set && leavesRoom(context, set, expired)) kept.add(set);
+  }
   return sets.flatMap(set =>
     set.snapshots.filter(
       it => !kept.has(set) || (!it.isReady && stuck.includes(it.uid)),

@@ -19,6 +19,7 @@ import {
   isOfEarlierApp,
   replicaOfClaim,
 } from '../../../status/volumes/snapshots';
+import { testResultOf } from '../../../status/volumes/testResults';
 import { createRisk } from '../../judge/riskRules';
 import { ReplicaClaim } from './replicaClaims';
 import { RestoreScope } from './restoreScope';
@@ -188,7 +189,19 @@ export function restoreRisks(
   swaps: readonly VolumeSwap[],
 ): RepairRisk[] {
   const tuned = swaps.filter(it => it.attributesClass);
+  const failed = scope.targets.flatMap(({ source: { snapshot } }) =>
+    snapshot && testResultOf(context.inputs, snapshot) === 'failed'
+      ? snapshot.name
+      : [],
+  );
   const found: Array<[RepairRiskCode, Sentences]> = [
+    [
+      'CopyFailedTest',
+      [
+        failed.length > 0 &&
+          `VolumeSnapshot ${listNames(failed)} failed its restore test, so it is damaged or lacks the data.`,
+      ],
+    ],
     ['PartialRestore', partialRestore(context, scope)],
     ['RestoredFilesChanged', changedFiles(context, scope)],
     ['OrderedStart', [scope.isQuorum && orderedStartWarning(context.set)]],

@@ -112,8 +112,9 @@ function formatAmount(resource: string, amount: number): string {
 
 /** The first quota that the writes exceed together, with its fix. */
 export function findExceededQuota(
-  writes: readonly PlannedWrite[],
+  writes: ReadonlyArray<Pick<PlannedWrite, 'growth'>>,
   quotas: readonly QuotaFacts[],
+  subject = 'the operation',
 ): { name: string; sentence: string } | undefined {
   for (const { name, resource, hard, used } of quotas) {
     const total = writes.reduce(
@@ -126,7 +127,7 @@ export function findExceededQuota(
     );
     return {
       name,
-      sentence: `ResourceQuota ${name} limits ${resource} to ${limit}, with ${inUse} in use, and the operation adds ${adds}. Raise the quota to at least ${needed} first.`,
+      sentence: `ResourceQuota ${name} limits ${resource} to ${limit}, with ${inUse} in use, and ${subject} adds ${adds}. Raise the quota to at least ${needed} first.`,
     };
   }
   return undefined;
