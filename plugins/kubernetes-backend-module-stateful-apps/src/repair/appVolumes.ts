@@ -21,6 +21,7 @@ import { isConfigCheck, requireConfigCheckOf } from './configCheckPod';
 import { isCopyPod, requireCopyOf } from './copyPod';
 import { isolatedPod } from './isolatedMetadata';
 import { requireOnly } from './objectWrite';
+import { freesVolume, requireTestVolume } from './testVolume';
 
 /** A write that snapshots or restores the volumes of one app. */
 export interface AppWrite {
@@ -297,6 +298,10 @@ export async function requireOwnVolume(
       requireConfigCheckOf(set, write.body);
       return;
     }
+  }
+  if (resource === 'persistentvolumes' && freesVolume(write.body)) {
+    await requireTestVolume(write, read);
+    return;
   }
   const claims = new Set(
     (await claimsTouchedBy(write, read)).map(originOfClaim),

@@ -8,6 +8,12 @@ import {
   POD_FIELDS,
   projectObject,
   repositoryOf,
+  TEST_ENGINES,
+  TEST_FILES,
+  TEST_KEYS,
+  TEST_SECONDS,
+  testIdIn,
+  testPodName,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { parameterSchemas } from '../http/parameters';
@@ -27,8 +33,14 @@ const exactly = (values: object) =>
 const oneOf = (values: unknown[], what: string) =>
   z.string().refine(it => values.includes(it), `must be ${what}`);
 
-const labelled = z.object({
-  metadata: z.object({ labels: z.object({ [COPY_KEYS.of]: z.string() }) }),
+const labelled = (key: string) =>
+  z.object({ metadata: z.object({ labels: z.object({ [key]: z.string() }) }) });
+
+const testPod = z.object({
+  metadata: z.object({
+    name: z.string(),
+    annotations: z.object({ [TEST_KEYS.paths]: z.string() }),
+  }),
 });
 
 const template = z.object({
@@ -58,12 +70,41 @@ const claimTemplate = z.strictObject({
   }),
 });
 
+/** Whether it is the pod of a copy or of a restore test. */
 export function isCopyPod(pod: unknown): boolean {
-  return labelled.safeParse(pod).success;
+  return [COPY_KEYS.of, TEST_KEYS.of].some(
+    key => labelled(key).safeParse(pod).success,
+  );
+}
+
+/** What a pod may be called and may run: only `sleep`, or one engine's script on the paths that it names. */
+function purposeOf(pod: unknown, app: string) {
+  if (!labelled(TEST_KEYS.of).safeParse(pod).success)
+    return {
+      label: COPY_KEYS.of,
+      name: copyPodName(app),
+      commands: [COPY_POD.command],
+      fields: { activeDeadlineSeconds: COPY_SECONDS },
+    };
+  const { name, annotations } = requireOnly(testPod, pod, 'test').metadata;
+  // An absolute path cannot be taken for an option.
+  const data = requireOnly(
+    z.array(z.string().startsWith('/')).min(1).max(65),
+    annotations[TEST_KEYS.paths].split('\n'),
+    'list of paths',
+  );
+  return {
+    label: TEST_KEYS.of,
+    name: testPodName(app, testIdIn(name) ?? '<id>'),
+    commands: Object.values(TEST_ENGINES).map(it =>
+      it.command({ ...TEST_FILES, data }),
+    ),
+    fields: { activeDeadlineSeconds: TEST_SECONDS, restartPolicy: 'Never' },
+  };
 }
 
 /**
- * Throws `InputError` unless the pod only sleeps, in a version of the app's image or in
+ * Throws `InputError` unless the pod only sleeps or runs a test, in a version of the app's image or in
  * `copyImage`, on volumes that are filled from snapshots. It has no environment,
  * Secret or token, and no mount that could replace its command.
  *
@@ -81,7 +122,8 @@ export function requireCopyOf(
   } = projectObject('statefulsets', set) ?? {};
   const { containers = [] } =
     template.safeParse(set).data?.spec.template.spec ?? {};
-  const { command, dns, scratch, otherVolumes, capabilities } = COPY_POD;
+  const { label, name, commands, fields } = purposeOf(pod, app);
+  const { dns, scratch, otherVolumes, capabilities } = COPY_POD;
   const names = [...claimTemplates, ...templateVolumes].map(it => it.name);
   const path = oneOf(
     [
@@ -103,7 +145,11 @@ export function requireCopyOf(
         "must be a version of the app's image, or statefulApps.snapshots.copyImage",
       ),
     ...optional(['imagePullPolicy', 'resources']),
-    ...exactly({ command, ...harmlessProbes('true') }),
+    command: z.custom(
+      it => commands.some(command => isDeepStrictEqual(it, command)),
+      "must be the plugin's own",
+    ),
+    ...exactly(harmlessProbes('true')),
     securityContext: z.strictObject({
       ...optional(['runAsUser', 'runAsGroup', 'runAsNonRoot']),
       ...optional(['seLinuxOptions', 'seccompProfile', 'appArmorProfile']),
@@ -136,14 +182,14 @@ export function requireCopyOf(
   ]);
   const schema = z.object({
     metadata: z.object({
-      name: z.literal(copyPodName(app)),
-      labels: z.object({ [COPY_KEYS.of]: z.literal(app) }),
+      name: z.literal(name),
+      labels: z.object({ [label]: z.literal(app) }),
     }),
     spec: z.strictObject({
       ...optional([...POD_FIELDS, 'schedulerName', 'affinity']),
       ...exactly({
         ...dns,
-        activeDeadlineSeconds: COPY_SECONDS,
+        ...fields,
         automountServiceAccountToken: false,
         enableServiceLinks: false,
       }),

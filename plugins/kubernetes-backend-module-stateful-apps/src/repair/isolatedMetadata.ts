@@ -12,6 +12,14 @@ const entries = z
     'must not ask for a sidecar, a Secret or a cloud identity',
   );
 
+const owner = (apiVersion: string, kind: string) =>
+  z.strictObject({
+    apiVersion: z.literal(apiVersion),
+    kind: z.literal(kind),
+    name: z.string(),
+    uid: z.string(),
+  });
+
 /** A webhook can turn metadata into the access that the pod's spec must not have. */
 export const isolatedPod = z.object({
   metadata: z.object({
@@ -27,12 +35,12 @@ export const isolatedPod = z.object({
     annotations: entries.optional(),
     ownerReferences: z
       .tuple([
-        z.strictObject({
-          apiVersion: z.literal('apps/v1'),
-          kind: z.literal('StatefulSet'),
-          name: z.string(),
-          uid: z.string(),
-        }),
+        z.union([
+          owner('apps/v1', 'StatefulSet'),
+          owner('snapshot.storage.k8s.io/v1', 'VolumeSnapshot').extend({
+            controller: z.literal(true),
+          }),
+        ]),
       ])
       .optional(),
   }),
