@@ -270,6 +270,18 @@ export interface Config {
       };
     };
 
+    /** Restores each scheduled app's newest copy into a scratch pod, and reads it. */
+    restoreTests?: {
+      /** Allows tests without a user's approval in the namespaces of `repair.clusters`, with its credential. Default: `false`. */
+      unattended?: boolean;
+      /** For apps without the annotation `stateful-apps.io/restore-test-schedule`: an interval, a cron expression in UTC, or `off`. Default: `7d`. */
+      schedule?: string;
+      /** Unattended tests skip a replica whose volumes are larger. Default: `200`. */
+      maxGiB?: number;
+      /** The PriorityClass of the scratch pods. It should have `preemptionPolicy: Never`. Default: none. */
+      priorityClassName?: string;
+    };
+
     /** What the state Protected promises. */
     protection?: {
       /** The losses that an app's copies must survive, of `pvc`, `node`, `namespace` and `cluster`. Default: `[pvc, node]`. */

@@ -134,9 +134,6 @@ export async function namespaceRestored(story: OwnedApp): Promise<void> {
       key: 'note',
     });
     await assertKept(redis);
-    await eventually(30_000, async () =>
-      assert.equal((await app.view()).protection?.lastRestore?.kind, 'copy'),
-    );
   });
   await story.step('the remains show each import', async () => {
     await story.kubectl('delete', 'namespace', ref.namespace);

@@ -5,6 +5,7 @@ import {
   readIntendedBackups,
   readMustSurvive,
 } from './protection/settings';
+import { readTestSettings } from './protection/restoreTests/settings';
 import { readSnapshotSettings } from './protection/snapshotSettings';
 import { PluginContext } from './context/createContext';
 import { readCreateSettings } from './create/settings';
@@ -27,6 +28,9 @@ export async function readSettings(context: PluginContext, rawConfig: Config) {
   const snapshotSettings = readSnapshotSettings(config, repairSettings);
   snapshotSettings.disabled =
     boundary.summaryOf('snapshots') ?? snapshotSettings.disabled;
+  const testSettings = { ...readTestSettings(config), repair: repairSettings };
+  testSettings.disabled =
+    boundary.summaryOf('restore-tests') ?? testSettings.disabled;
   const createSettings = readCreateSettings(config);
   createSettings.fault = boundary.summaryOf('create');
   createSettings.off = createSettings.fault ?? createSettings.off;
@@ -34,6 +38,7 @@ export async function readSettings(context: PluginContext, rawConfig: Config) {
     backupSettings,
     repairSettings,
     snapshotSettings,
+    testSettings,
     createSettings,
     mustSurvive: readMustSurvive(config),
     missesBackups: boundary.summaryOf('backup')

@@ -11,6 +11,8 @@ import { RouteTable } from './auth/RouteTable';
 import { createBackups } from './consulBackups/createBackups';
 import { addBackupRoutes } from './consulBackups/routes';
 import { BackupRuns } from './protection/scheduler/BackupRuns';
+import { createRestoreTests } from './protection/restoreTests/createRestoreTests';
+import { addRestoreTestRoutes } from './protection/restoreTests/routes';
 import { RepairActivity } from './protection/scheduler/RepairActivity';
 import { createContext, Startup } from './context/createContext';
 import { Dependencies } from './context/dependencies';
@@ -76,12 +78,16 @@ export async function start(
     reportOf: record => statuses.reportOf(record),
     wasTurnedOff: record => activities.hasTurnedOffSchedule(record),
   });
+  const { testTable } = started;
+  const tests = createRestoreTests({ ...core, ...settings, testTable });
   const backups = await createBackups({
     ...core,
     alerts,
     ...settings,
     settings: backupSettings,
     statuses,
+    tests: tests.service,
+    testTable,
     backupStore,
     volumeFacts: loadFacts(volumeLoaders(core)),
   });
@@ -104,7 +110,7 @@ export async function start(
     }),
   );
   teardown.add(deletions.stop);
-  const features = [started, deletions, repairs, backups];
+  const features = [started, deletions, repairs, backups, tests];
   const memories = [...features.flatMap<Prunable>(it => it.memories), alerts];
   await retry.run(() => scheduleRetention({ ...context, memories }));
   await startNotifications(core, alerts);
@@ -136,6 +142,7 @@ export async function start(
   const shutdown = new AbortController();
   teardown.add(() => shutdown.abort());
   repairs.startUnattended(shutdown.signal);
+  tests.start(shutdown.signal);
 
   // The API.
   const { authorizer } = core;
@@ -148,6 +155,16 @@ export async function start(
   addSetupRoute(routes, core, checker);
   addCreationRoutes(routes, { ...parts, creator });
   addBackupRoutes(routes, backups.permissions);
+  addRestoreTestRoutes(routes, {
+    ...core,
+    testTable,
+    tests: tests.service,
+    settings: repairSettings,
+    async rehearse(ref, id, call) {
+      const consul = await backups.permissions.check('rehearse')({ ref }, call);
+      return consul.rehearse(ref, id, call);
+    },
+  });
   const routers = [
     routes.router,
     createSchemaRouter(),

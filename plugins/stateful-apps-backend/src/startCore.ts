@@ -2,6 +2,8 @@ import { AppType } from './auth/AppType';
 import { createAppAccess } from './auth/createAppAccess';
 import { SnapshotOwners } from './auth/SnapshotOwners';
 import { BackupStatuses } from './protection/scheduler/BackupStatuses';
+import { createTestLookup } from './protection/restoreTests/testInputs';
+import { TestTable } from './protection/restoreTests/TestTable';
 import { PluginContext } from './context/createContext';
 import { FeatureContext } from './core/FeatureContext';
 import { DatabaseTimelineStore } from './history/timeline/DatabaseTimelineStore';
@@ -38,6 +40,8 @@ export async function startCore(
     settings.snapshotSettings,
     settings.mustSurvive,
   );
+  const testTable = new TestTable(context);
+  await context.retry.run(() => testTable.refresh());
   const table = new TrendTable(knex, clock);
   const recorder = new TrendRecorder({ ...context, table, apps: store });
   const timelines = new DatabaseTimelineStore(knex);
@@ -87,6 +91,11 @@ export async function startCore(
     ...runStatus,
     providers,
     backups: statuses,
+    tests: createTestLookup(
+      testTable,
+      settings.testSettings,
+      settings.backupSettings,
+    ),
     inheritance: snapshotOwners,
     onProbe: metrics.countProbe,
   });
@@ -104,5 +113,5 @@ export async function startCore(
     table,
     veleroSnapshots,
   ];
-  return { core, runStatus, statuses, recorder, metrics, memories };
+  return { core, runStatus, statuses, testTable, recorder, metrics, memories };
 }

@@ -22,6 +22,7 @@ import {
   scheduleAlert,
   statusAlert,
   storeAlert,
+  testAlert,
   toolAlert,
 } from '@stateful-apps/engine/notifications';
 import { AppOwners } from '../auth/owners';
@@ -46,6 +47,7 @@ export const OWNER_RULES: ReadonlyArray<{
   { kind: 'loss', rule: lossAlert, topic: 'verdict', by: 'id' },
   { kind: 'schedule', rule: scheduleAlert, topic: 'backup', by: 'id' },
   { kind: 'tool', rule: toolAlert, topic: 'backup', by: 'id' },
+  { kind: 'test', rule: testAlert, topic: 'backup', by: 'id' },
   { kind: 'store', rule: storeAlert, topic: 'backup', by: 'id' },
   { kind: 'keys', rule: keysAlert, topic: 'backup', by: 'id' },
   { kind: 'protection', rule: protectionAlert, topic: 'backup', by: 'name' },

@@ -1,7 +1,6 @@
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { parseCopyImage } from '@stateful-apps/backstage-plugin-common/internal';
 import { RouteTable } from '../auth/RouteTable';
-import { recordStartedCopies } from '../protection/trials/recordStartedCopies';
 import { RestoreTrials } from '../protection/trials/RestoreTrials';
 import { RestoreSource } from '../consulBackups/types';
 import { PluginContext } from '../context/createContext';
@@ -106,10 +105,9 @@ export function startRepairs(
     startUnattended(shutdown: AbortSignal) {
       void recoveryChecks.runUnattended(shutdown);
       void expireCopies(options, shutdown);
-      // Restores, rehearsals and copies all require repairs.
+      // Restores and rehearsals require repairs.
       if (settings.off !== undefined) return;
       void options.trials.poll(shutdown);
-      void recordStartedCopies(options, shutdown);
     },
   };
 }

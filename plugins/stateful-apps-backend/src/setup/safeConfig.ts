@@ -23,6 +23,7 @@ import {
   readBackupSettings,
   readMustSurvive,
 } from '../protection/settings';
+import { readTestSettings } from '../protection/restoreTests/settings';
 import { readSnapshotRetention } from '../protection/snapshotSettings';
 import { readBackupStore } from '../consulBackups/stores/readBackupStore';
 import { readAllowedImages, readCreateSettings } from '../create/settings';
@@ -191,6 +192,12 @@ const SECTIONS: readonly Section[] = [
     closed: ({ snapshots }) => ({
       snapshots: { ...(snapshots as JsonObject), enabled: false },
     }),
+  },
+  {
+    feature: 'restore-tests',
+    read: readTestSettings,
+    limits: /^restoreTests\.(maxGiB|priorityClassName|schedule)$/,
+    closed: () => ({ restoreTests: {} }),
   },
   {
     feature: 'history-retention',

@@ -40,6 +40,7 @@ import {
   InheritanceLookup,
   RepairLookup,
   RunLookup,
+  TestLookup,
 } from './sources';
 import { Observation, StatusPublisher } from './StatusPublisher';
 import { withoutProbeFix } from './withoutProbeFix';
@@ -56,6 +57,7 @@ export interface AssessmentSources {
   repairs: RepairLookup;
   runs?: RunLookup;
   backups?: BackupLookup;
+  tests?: TestLookup;
   inheritance?: InheritanceLookup;
   defaultMetadata?: ObjectMetadata;
   clock: Clock;
@@ -134,6 +136,7 @@ export class AppAssessor {
         ...watcher.tools?.of(set),
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),
+        restoreTests: this.sources.tests?.of(ref, set),
         ...(rebuild && { rebuild }),
         ...(emptied && { emptied }),
         ...(backups && { backups }),

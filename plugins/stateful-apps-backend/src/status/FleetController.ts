@@ -75,6 +75,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
         options.runs,
         options.recoveries,
         options.trials,
+        options.tests,
       ].flatMap(
         source =>
           source?.subscribe(ref =>

@@ -70,6 +70,7 @@ export interface AppSources {
     | keyof ToolInputs
     | 'recovery'
     | 'restoreTrial'
+    | 'restoreTests'
     | 'backups'
     | 'snapshotSchedule'
   >;

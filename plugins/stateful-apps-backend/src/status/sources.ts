@@ -23,6 +23,11 @@ export interface BackupLookup {
   subscribe(listener: (ref: AppRef) => void): () => void;
 }
 
+/** Gives assessments an app's restore tests without waiting for the database. */
+export interface TestLookup extends Pick<BackupLookup, 'subscribe'> {
+  of(ref: AppRef, set: StatefulSetFacts): AppInputs['restoreTests'];
+}
+
 /** Gives statuses the runs of an app, whichever backend replica executes them. */
 export interface RunLookup {
   of(ref: AppRef): Activity;

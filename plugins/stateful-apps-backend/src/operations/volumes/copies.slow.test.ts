@@ -44,7 +44,6 @@ const gone = () =>
   driver.until(async () => left().length === 0 && !(await listed()), 180_000);
 
 it('has the files of the snapshot beside the live app, until it is deleted', async () => {
-  expect(await lastRestore()).toBeUndefined();
   await sh('web-1', `echo damaged > ${PAGE}`);
   const run = await driver.repair({ ...COPY, ordinal: 1 });
   expect(run).toMatchObject({
@@ -64,18 +63,15 @@ it('has the files of the snapshot beside the live app, until it is deleted', asy
       copy: { snapshot: 'first', ordinal: 1, state: 'provisioned' },
     },
   });
-  const tried = await driver.until(lastRestore, 60_000);
-  expect(tried.kind).toBe('copy');
 
   expect(await driver.repair({ repair: 'delete-copy' })).toMatchObject({
     state: 'done',
   });
   await gone();
-  expect(await lastRestore()).toEqual(tried);
+  expect(await lastRestore()).toBeUndefined();
 });
 
-it('shows why its pod does not start, and is then no tried restore', async () => {
-  const tried = await lastRestore();
+it('shows why its pod does not start', async () => {
   const { store } = driver.world;
   const commit = store.commit.bind(store);
   const breaking = jest
@@ -90,8 +86,6 @@ it('shows why its pod does not start, and is then no tried restore', async () =>
   expect(
     await driver.until(async () => (await listed())?.problem, 60_000),
   ).toContain('nowhere/nothing:1');
-  await driver.pass(30_000);
-  expect(await lastRestore()).toEqual(tried);
   await driver.repair({ repair: 'delete-copy' });
   await gone();
 });

@@ -14,6 +14,7 @@ import {
   SET_SPACING_MS,
   SetOutcome,
 } from '@stateful-apps/engine/operations';
+import { awaitsNewSet } from '@stateful-apps/engine/restoreTests';
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../status/AppStore';
 import { InputsSource } from '../../status/sources';
@@ -22,7 +23,12 @@ import { BackupStrategy, Turn } from '../scheduler/BackupScheduler';
 import { BackupSlots } from '../scheduler/BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from '../scheduler/BackupStates';
 import { Reading } from '../scheduler/BackupStatuses';
-import { dueAfter, isOutdated, syncDueTime, timingOf } from '../scheduler/dueTimes';
+import {
+  dueAfter,
+  isOutdated,
+  syncDueTime,
+  timingOf,
+} from '../scheduler/dueTimes';
 import { RunTracker } from '../scheduler/RunTracker';
 import { isActive, Schedule, scheduleOf } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from '../snapshotSettings';
@@ -104,7 +110,6 @@ export class SnapshotStrategy implements BackupStrategy {
     else if (!seen || seen.isLoading) return turn.state;
     const schedule = isActive(wanted) && !seen?.isSkipped ? wanted : undefined;
     let state = await syncDueTime(this.options, set, turn.state, {
-      name: 'backup',
       schedule,
       newestAt: async () => seen?.lastAt,
     });
@@ -348,6 +353,8 @@ export class SnapshotStrategy implements BackupStrategy {
     const startedAt = state.open_set_run_id && state.set_started_at;
     return {
       ...plan,
+      // After a failed restore test, a set is as urgent as for a new PVC.
+      hasNewClaim: plan.hasNewClaim || awaitsNewSet(inputs),
       isKnown,
       // A probe may still show that the app is Consul.
       isLoading: Boolean(inputs.isProbePending || (!isKnown && plan.mayPass)),
