@@ -1,4 +1,5 @@
 import { planRepair } from '@stateful-apps/engine/operations';
+import { planTest } from '@stateful-apps/engine/restoreTests';
 import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { requireOwnVolume } from './appVolumes';
 
@@ -10,12 +11,16 @@ const snapshotOf = persistentVolumeClaimName => ({
 const containerOf = pod => pod.spec.containers[0];
 const claimOf = pod => pod.spec.volumes[0].ephemeral.volumeClaimTemplate.spec;
 
-function create(change) {
-  const { steps } = planRepair(
-    withSnapshots(loadFixture('web-two-identities')),
-    { repair: 'copy-snapshot', snapshot: 'first' },
-  );
-  const body = JSON.parse(JSON.stringify(steps[0].action.manifest));
+const app = withSnapshots(loadFixture('web-two-identities'));
+const TEST = 'web-restore-test-0123456789ab';
+const MANIFESTS = {
+  copy: planRepair(app, { repair: 'copy-snapshot', snapshot: 'first' }).steps[0]
+    .action.manifest,
+  test: planTest(app, {}, { id: '0123456789ab', trigger: 'manual' }).manifest,
+};
+
+function create(change, kind = 'test') {
+  const body = JSON.parse(JSON.stringify(MANIFESTS[kind]));
   const { name, image, volumeMounts } = structuredClone(containerOf(body));
   const objects = {
     web: {
@@ -44,12 +49,12 @@ function create(change) {
   );
 }
 
-describe('the pod of a copy', () => {
+describe.each(Object.keys(MANIFESTS))('the pod of a %s', kind => {
   it.each([
     ['as planned', () => {}],
     ['with copyImage', it => (containerOf(it).image = 'tools:1')],
   ])('is allowed %s', async (_, change) => {
-    await expect(create(change)).resolves.toBeUndefined();
+    await expect(create(change, kind)).resolves.toBeUndefined();
   });
 
   it.each([
@@ -80,6 +85,68 @@ describe('the pod of a copy', () => {
     ['reaches beyond', it => (claimOf(it).dataSourceRef.name = 'others')],
     ['reaches beyond', it => (claimOf(it).dataSourceRef.name = 'missing')],
   ])('is refused with a changed field: %s', async (why, change) => {
-    await expect(create(change)).rejects.toThrow(why);
+    await expect(create(change, kind)).rejects.toThrow(why);
+  });
+});
+
+it.each([
+  ['command', it => (containerOf(it).command[2] += '; id')],
+  ['command', it => containerOf(it).command.push('/other')],
+  ['restartPolicy', it => delete it.spec.restartPolicy],
+  [
+    'paths',
+    it => (it.metadata.annotations['stateful-apps.io/test-paths'] = '-x'),
+  ],
+])("refuses a test's pod with other %s", async (why, change) => {
+  await expect(create(change)).rejects.toThrow(why);
+});
+
+describe('freeing a PersistentVolume', () => {
+  function free(name: string, claim: string, claimMetadata?: object) {
+    const objects = {
+      [name]: {
+        metadata: { name, uid: name },
+        spec: { claimRef: { namespace: 'course', name: claim, uid: 'own' } },
+      },
+      [claim]: claimMetadata && {
+        metadata: { ...metadata(claim), ...claimMetadata },
+      },
+    };
+    const body = {
+      metadata: { uid: name },
+      spec: { persistentVolumeReclaimPolicy: 'Delete' },
+    };
+    const write = { app: 'web', namespace: 'course', name, body };
+    return requireOwnVolume(
+      { ...write, verb: 'patch', resource: 'persistentvolumes' },
+      async (_, it) => objects[it],
+    );
+  }
+
+  it.each([
+    [undefined],
+    [
+      {
+        labels: { 'stateful-apps.io/test-of': 'web' },
+        ownerReferences: [
+          { kind: 'Pod', name: TEST, uid: 'p', controller: true },
+        ],
+      },
+    ],
+  ])("is allowed for a test's own PVC %j", async claim => {
+    await expect(
+      free('pvc-own', `${TEST}-www`, claim),
+    ).resolves.toBeUndefined();
+  });
+
+  it.each([
+    ["a replica's volume", 'pvc-own', 'www-web-0', undefined],
+    ['a volume of an earlier PVC', 'pvc-other', `${TEST}-www`, undefined],
+    ["another app's test", 'pvc-own', `x${TEST}-www`, undefined],
+    ['a PVC that only has such a name', 'pvc-own', `${TEST}-www`, {}],
+  ])('is refused for %s', async (_, name, claim, claimMetadata) => {
+    await expect(free(name, claim, claimMetadata)).rejects.toThrow(
+      'does not free',
+    );
   });
 });
