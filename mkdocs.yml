@@ -24,6 +24,7 @@ nav:
       - Maintenance operations: operations.md
       - Volumes: volumes.md
       - Protect any app: snapshots.md
+      - Restore tests: restore-tests.md
       - Storage without snapshots: without-snapshots.md
       - Consul backup and restore: backup-restore.md
       - Node drains and upgrades: node-upgrade.md

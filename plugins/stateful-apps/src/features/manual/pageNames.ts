@@ -18,6 +18,7 @@ export const PAGE_NAMES = [
   'reference/plans',
   'reference/recommendations',
   'repair',
+  'restore-tests',
   'rotate',
   'show-your-app',
   'snapshots',

@@ -14,6 +14,7 @@ import rbac from './rbac.md';
 import plans from './reference/plans.md';
 import recommendations from './reference/recommendations.md';
 import repair from './repair.md';
+import restoreTests from './restore-tests.md';
 import rotate from './rotate.md';
 import showYourApp from './show-your-app.md';
 import snapshots from './snapshots.md';
@@ -43,6 +44,7 @@ export const PAGES: Record<PageName, string> = {
   'reference/plans': plans,
   'reference/recommendations': recommendations,
   repair,
+  'restore-tests': restoreTests,
   rotate,
   'show-your-app': showYourApp,
   snapshots,
