@@ -1,9 +1,15 @@
 import { readKill } from './script';
 import { TestEnd, TestEngine, TestFinding } from './TestEngine';
 
-/** bbolt panics or faults on a page that is cut off or is not what it should be. */
+/** bbolt's errors. It tries to write to an emptied file, and panics on a page that is cut off or wrong. */
 const DAMAGE =
-  /invalid database|checksum error|file size too small|integrity check failed|unexpected fault address|SIGBUS|^panic: .*(page|freelist|bucket|out of range)|input\/output error/m;
+  /invalid database|checksum error|file size too small|write .*db: bad file descriptor|integrity check failed|input\/output error/;
+
+/** The log's tail can lack a panic's first lines, so any stack trace counts. */
+const isPanic = ({ exitCode, log }: TestEnd) =>
+  exitCode === 2 &&
+  /\.go:\d+/.test(log) &&
+  !/out of memory|failed to create new OS thread/.test(log);
 
 function read(end: TestEnd): TestFinding {
   const kill = readKill(end);
@@ -21,7 +27,7 @@ function read(end: TestEnd): TestFinding {
   if (/snap\/db: no such file or directory/.test(end.log)) {
     return { state: 'failed', code: 'NoFiles' };
   }
-  return DAMAGE.test(end.log)
+  return DAMAGE.test(end.log) || isPanic(end)
     ? { state: 'failed', code: 'Damaged' }
     : { state: 'not-tested', code: 'NotOpened' };
 }

@@ -3,7 +3,7 @@ import { TestEngine } from './TestEngine';
 
 const SCRIPT = `
 damage='Bad message'
-for name in cat find wc; do program "$name"; done
+for name in find wc; do program "$name"; done
 
 # A path inside another one would be counted twice.
 is_inside() {

@@ -11,7 +11,9 @@ program mongosh mongo; client=$found
 
 holds_data() { any "$1/WiredTiger.turtle" "$1/WiredTiger.wt" "$1/_mdb_catalog.wt"; }
 locate "$@"
-for name in WiredTiger.wt _mdb_catalog.wt; do require "./$name"; done
+require ./WiredTiger.wt
+require ./WiredTiger.turtle ./WiredTiger.turtle.set
+require ./_mdb_catalog.wt
 # Without its journal, the server starts and has lost documents. This LSN means that it kept none.
 grep -aqs 'checkpoint_lsn=(4294967295,' WiredTiger.turtle || require ./journal/WiredTigerLog.*
 become WiredTiger.wt

@@ -6,24 +6,30 @@ damage='ERROR.*([Cc]orrupt|[Cc]hecksum mismatch|Tried to read|bytes should have 
 damage="$damage|^check: .*(Corrupt|Tablespace is missing|doesn't exist in engine|Incorrect (information|file format))"
 harmless='ERROR.*([Ee]ncrypt|[Kk]eyring|not currently loaded|page.size)|Unknown storage engine|^unclosed:'
 PATH=$PATH:/usr/sbin:/usr/libexec:/opt/bitnami/mariadb/sbin:/opt/bitnami/mariadb/bin:/opt/bitnami/mysql/bin
-program mariadbd mysqld; server=$found
-program mariadb mysql; client=$found
+program mysqld mariadbd; server=$found
+program mysql mariadb; client=$found
 
 holds_data() { any "$1/ibdata1" "$1/mysql.ibd" "$1/ib_logfile0" "$1/aria_log_control"; }
 locate "$@"
 require ./ibdata1
 [ ! -e ibdata2 ] || stop NotOpened 'The system tablespace has several files, whose sizes only the config has.'
-# Without its redo log, MySQL starts and has lost rows.
-require ./ib_logfile0 ./#innodb_redo/#ib_redo*[0-9]
+# Without its redo log, MySQL starts and has lost rows. The config can put it in a directory of its own.
+redo=$dir
+for root; do
+  for it in "$root" "$root"/* "$root"/*/*; do
+    any "$redo/ib_logfile0" "$redo/#innodb_redo" || ! any "$it/ib_logfile0" "$it/#innodb_redo" || [ -e "$it/ibdata1" ] || redo=$it
+  done
+done
+require "$redo/ib_logfile0" "$redo"/#innodb_redo/#ib_redo*[0-9]
 become ibdata1
 $as mkdir -p "$dir/#restore-test" 2>>"$log" || refused 1
 
 set -- --no-defaults --datadir="$dir" --socket="$scratch/s" --pid-file="$scratch/p" \\
-  --tmpdir="$dir/#restore-test" --skip-networking --skip-grant-tables --skip-slave-start \\
+  --innodb-log-group-home-dir="$redo" --tmpdir="$dir/#restore-test" --skip-networking --skip-grant-tables --skip-slave-start \\
   --innodb-buffer-pool-size=32M --innodb-buffer-pool-load-at-startup=OFF --performance-schema=OFF \\
   --table-open-cache=200 --secure-file-priv="$dir/#restore-test" --myisam-recover-options=OFF --server-id=1
 [ "$($as id -u)" != 0 ] || set -- "$@" --user=root
-case $("$server" --no-defaults --version) in
+case $("$server" --no-defaults --version 2>&1) in
   *MariaDB*) set -- "$@" --aria-recover-options=OFF --aria-pagecache-buffer-size=16M ;;
   *) set -- "$@" --loose-mysqlx=OFF --loose-skip-replica-start ;;
 esac
@@ -40,8 +46,15 @@ ask() {
 answers() { [ -S "$scratch/s" ] && ask -e 'SELECT 1'; }
 serve answers "$server" "$@" || {
   status=$?
-  logged 'MY-011087' || refused $status
-  serve answers "$server" "$@" --lower-case-table-names=1 || refused $?
+  if logged MY-011087; then
+    set -- "$@" --lower-case-table-names=1
+  elif logged 'Found [0-9]+ prepared transactions'; then
+    # The binlog is elsewhere. This run only rolls those transactions back, and exits.
+    $as "$server" "$@" --tc-heuristic-recover=ROLLBACK >"$log" 2>&1 </dev/null
+  else
+    refused $status
+  fi
+  serve answers "$server" "$@" || refused $?
 }
 # Recovery reports what it has repaired, such as a torn page.
 : >"$log"

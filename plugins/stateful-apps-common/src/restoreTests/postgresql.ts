@@ -1,71 +1,9 @@
+import { READ_TABLES } from './postgresqlTables';
 import { DATABASE_FUNCTIONS, readScript, scriptCommand } from './script';
 import { TestEngine } from './TestEngine';
 
-/**
- * Reads each table of one database. A scan alone passes a file that was cut, so
- * this also looks for anything that still knows of the lost pages.
- */
-const READ_TABLES = `DO $do$
-DECLARE
-  t record; found_rows bigint; indexed bigint; pages bigint; leaf bigint; is_known boolean;
-  tables bigint := 0; total bigint := 0;
-BEGIN
-  FOR t IN
-    SELECT c.oid::regclass AS name, c.relpages, c.relkind,
-      c.relkind <> 't' AND n.nspname NOT IN ('pg_catalog', 'information_schema') AND NOT EXISTS (
-        SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'
-      ) AS is_counted,
-      c.relpersistence = 'p' AND current_setting('block_size') = '8192' AND coalesce(
-        (SELECT amname = 'heap' FROM pg_am WHERE oid = c.relam), true) AS is_logged_heap,
-      EXISTS (
-        SELECT FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid JOIN pg_am a ON a.oid = x.relam
-        WHERE i.indrelid = c.oid AND i.indisvalid AND i.indpred IS NULL AND a.amname = 'btree'
-      ) AS has_index
-    FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-    WHERE c.relkind IN ('r', 'm') AND c.relispopulated AND c.relpersistence <> 't'
-  LOOP
-    BEGIN
-      -- Comparing a row with itself fetches and decompresses its TOAST data, for any type.
-      EXECUTE format('SELECT count(record_image_eq(r.*, r.*)) FROM ONLY %s r', t.name) INTO found_rows;
-      pages := pg_relation_size(t.name) / 8192;
-      IF NOT t.is_logged_heap THEN
-        NULL;
-      ELSIF pg_relation_size(t.name) % 1024 <> 0 THEN
-        RAISE data_corrupted USING MESSAGE = format('The file of %s ends within a page.', t.name);
-      ELSIF t.has_index THEN
-        SET LOCAL enable_seqscan = off;
-        EXECUTE format('SELECT count(*) FROM ONLY %s', t.name) INTO indexed;
-        IF indexed <> found_rows THEN
-          RAISE data_corrupted USING MESSAGE = format('%s has %s rows, and its index has %s.', t.name, found_rows, indexed);
-        END IF;
-      ELSE
-        -- The free space map may know a partly filled page after the end, and the visibility map a visible one.
-        leaf := pages / 4069;
-        is_known := encode(pg_read_binary_file(pg_relation_filepath(t.name) || '_fsm',
-            (leaf + leaf / 4069 + 2) * 8192 + 4123 + pages % 4069, 4069 - pages % 4069, true), 'hex') !~ '^(00|f.)*$'
-          OR encode(pg_read_binary_file(pg_relation_filepath(t.name) || '_vm',
-            pages / 32672 * 8192 + 24 + (pages % 32672 + 3) / 4, 8168 - (pages % 32672 + 3) / 4, true), 'hex') !~ '^0*$';
-        -- VACUUM shortens a file before it lowers relpages, and leaves a visibility map.
-        IF is_known OR pages < t.relpages AND pg_relation_size(t.name, 'vm') = 0 THEN
-          RAISE data_corrupted USING MESSAGE = format('The file of %s was cut to %s pages.', t.name, pages);
-        ELSIF pages < t.relpages THEN
-          RAISE '% is shorter than its statistics say. Run ANALYZE on it, and test a new snapshot.', t.name;
-        END IF;
-      END IF;
-      IF t.is_counted THEN
-        tables := tables + 1;
-        total := total + found_rows;
-      END IF;
-      -- The rollback frees the table's locks, which would otherwise run out.
-      RAISE SQLSTATE 'RT000';
-    EXCEPTION WHEN SQLSTATE 'RT000' THEN
-    END;
-  END LOOP;
-  RAISE LOG 'counted % %', tables, total;
-END $do$`;
-
 const SCRIPT = `
-damage='^XX00[12] (ERROR|FATAL|PANIC)|(ERROR|FATAL|PANIC): +(could not (open|read) file "(base|global|pg_tblspc)/|could not read block'
+damage='^XX00[12] (ERROR|FATAL|PANIC)|(ERROR|FATAL|PANIC): +(could not (open|read|stat) file "(base|global|pg_tblspc)/|could not read block'
 damage="$damage|could not access status of transaction|could not locate a valid checkpoint|incorrect checksum in control file"
 damage="$damage|missing chunk|unexpected chunk|invalid page|compressed .*corrupt|relation mapping file|invalid memory alloc request size [0-9]{11}"
 damage="$damage|WAL contains references to invalid pages|.* is not a valid data directory|database files are incompatible.*corrupt)"
@@ -82,6 +20,8 @@ server=$found
 
 # These files would start a standby, or bring the app's settings back.
 rm -rf postmaster.pid ./*.signal recovery.conf postgresql.auto.conf pg_replslot/* 2>>"$log" || refused 1
+# Its time tells which files the recovery has written.
+touch postgresql.auto.conf 2>>"$log" || refused 1
 
 # PostgreSQL refuses root, a directory of another user, and the mode that fsGroup sets.
 if [ "$(id -u)" = 0 ]; then
@@ -113,7 +53,6 @@ if ! $as id -un >/dev/null 2>&1; then
 fi
 
 cat >"$scratch/conf" <<'CONF'
-exit_on_error = on
 fsync = off
 shared_buffers = 32MB
 max_prepared_transactions = 1000
@@ -126,7 +65,11 @@ CONF
 [ "\${version%.*}" -lt 11 ] 2>/dev/null || echo 'jit = off' >>"$scratch/conf"
 
 # Single-user mode needs no role or socket, and starts no archiver or worker.
-single() { $as "$server" --single -j -D "$dir" -c config_file="$scratch/conf" -- "$1" >/dev/null 2>"$log" || refused $?; }
+single() {
+  $as "$server" --single -j -D "$dir" -c config_file="$scratch/conf" -- "$1" >/dev/null 2>"$log" || refused $?
+  # It exits with 0 after an SQL error.
+  ! logged '^..... ERROR: ' || refused 1
+}
 
 single template0 <<'SQL'
 DO $do$ DECLARE name text; BEGIN
@@ -156,13 +99,8 @@ export const POSTGRESQL: TestEngine = {
   apps: /^(postgresql|patroni)$/i,
   memoryMiB: 256,
   limit:
-    'Lost WAL can pass, and so can changed bytes if data checksums are off.',
+    'Lost WAL can pass, and so can changed bytes without data checksums, and a cut table without an index or statistics.',
   command: paths =>
-    scriptCommand(
-      paths,
-      DATABASE_FUNCTIONS,
-      `cat >"$scratch/sql" <<'SQL'\n${READ_TABLES}\nSQL\n`,
-      SCRIPT,
-    ),
+    scriptCommand(paths, DATABASE_FUNCTIONS, READ_TABLES, SCRIPT),
   read: end => readScript(end, 'tables', 'rows'),
 };

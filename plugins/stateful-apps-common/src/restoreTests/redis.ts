@@ -3,7 +3,7 @@ import { TestEngine } from './TestEngine';
 
 const SCRIPT = `
 damage='Wrong RDB checksum|RDB CRC error|Short read|Unexpected EOF|Wrong signature|Internal error in RDB'
-damage="$damage|Bad file format|Unexpected end of file|Invalid AOF manifest|empty AOF manifest|append log file .* doesn't exist"
+damage="$damage|Bad file format|Unexpected end of file|Invalid AOF manifest|empty AOF manifest|append log file .* doesn't exist|AOF file .*No such file"
 harmless="no matching module|Unknown command|Can't handle RDB format"
 PATH=$PATH:/opt/bitnami/redis/bin:/opt/bitnami/valkey/bin
 program valkey-server redis-server; server=$found

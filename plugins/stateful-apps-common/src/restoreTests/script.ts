@@ -45,7 +45,7 @@ program() {
   stop NoProgram "The image has none of these programs: $*"
 }
 
-for name in cut date grep sed; do program "$name"; done
+for name in cat cut date grep sed touch; do program "$name"; done
 started=$(date +%s)
 touch "$log" || stop NoAccess "Cannot write to $scratch."
 is_open() { [ -n "$opened" ] || opened=$(($(date +%s) - started)); }
@@ -53,7 +53,7 @@ is_open() { [ -n "$opened" ] || opened=$(($(date +%s) - started)); }
 
 /** The functions of the scripts that start a database. */
 export const DATABASE_FUNCTIONS = `
-for name in id sleep stat; do program "$name"; done
+for name in id mkdir sleep stat tr; do program "$name"; done
 
 # locate PATH...: enters the directory for which the script's holds_data sets mark.
 # The first path wins, then the least depth, and then the newest mark.
@@ -74,6 +74,7 @@ locate() {
     # What another path holds may be an old copy of what cannot be read here.
     [ -z "$denied" ] || stop NoAccess "Cannot read $denied."
   done
+  any "$@" || stop NotOpened "Nothing is mounted at: $*"
   stop NoFiles "The engine's files are not in: $*"
 }
 
