@@ -81,6 +81,7 @@ describe('service tokens', () => {
     for (const { status, body } of [
       await call(caller, '/backups', {}),
       await call(caller, '/backups/any/rehearsals', {}),
+      await call(caller, '/restore-tests', {}),
       await call(caller, '/repair-plan?repair=restart'),
       await approve(caller, { repair: 'restart' }),
     ])
@@ -112,6 +113,16 @@ describe('service tokens', () => {
     await stage.until(
       async () => (await stage.list()).items[0].rehearsal.state !== 'running',
     );
+  });
+
+  it('run a restore test, and accept no result', async () => {
+    const { body: test } = await call('deploy', '/restore-tests', {});
+    expect(test).toMatchObject({ startedBy: 'service:deploy' });
+    const path = `/restore-tests/${test.id}`;
+    await stage.until(
+      async () => (await call('deploy', path)).body.state === 'passed',
+    );
+    expect((await call('deploy', `${path}/accept`, {})).status).toBe(403);
   });
 
   it.each([

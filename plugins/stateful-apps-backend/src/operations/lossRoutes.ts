@@ -1,14 +1,5 @@
-import {
-  ConflictError,
-  NotAllowedError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
-import {
-  AppRef,
-  LossAcceptance,
-  statefulAppsAppReadPermission,
-  statefulAppsBackupRestorePermission,
-} from '@stateful-apps/backstage-plugin-common';
+import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
+import { AppRef, LossAcceptance } from '@stateful-apps/backstage-plugin-common';
 import { APP_PATH } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
@@ -19,11 +10,11 @@ import { answerAnnotation } from '@stateful-apps/engine/status';
 import { z } from 'zod';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { auditEvent } from '../auth/audit';
-import { isUserInPerson } from '../auth/callers';
+import { requireLossPermissions } from '../auth/requireLossPermissions';
 import { RouteTable } from '../auth/RouteTable';
 import { Clock } from '../lib/clock';
-import { appWith, CallOptions } from '../lib/http';
-import { repairDisabledReason, RepairSettings } from '../lib/repairSettings';
+import { appWith } from '../lib/http';
+import { RepairSettings } from '../lib/repairSettings';
 import { AppLookup } from '../status/AppLookup';
 
 interface Options {
@@ -38,26 +29,6 @@ const acceptanceSchema = z.strictObject({
   at: z.iso.datetime(),
   hasData: z.boolean().optional(),
 });
-
-async function authorize(
-  { settings, authorizer }: Options,
-  ref: AppRef,
-  { credentials }: CallOptions,
-): Promise<void> {
-  for (const permission of [
-    statefulAppsAppReadPermission,
-    statefulAppsBackupRestorePermission,
-  ]) {
-    const refusal = await authorizer.refusalOf(permission, ref, credentials);
-    if (refusal) throw new NotAllowedError(refusal);
-  }
-  const off = repairDisabledReason(settings, ref);
-  if (off !== undefined) throw new NotAllowedError(off);
-  if (!isUserInPerson(credentials))
-    throw new NotAllowedError(
-      'Service tokens, actions and templates cannot accept a loss.',
-    );
-}
 
 /** Sets the annotation that the status's command sets, if the loss is still the one that the user saw. */
 async function acceptLoss(
@@ -112,7 +83,7 @@ export function addLossRoute(routes: RouteTable, options: Options): void {
         at,
         ...(hasData !== undefined && { hasData }),
       }),
-    authorize: ({ ref }, call) => authorize(options, ref, call),
+    authorize: ({ ref }, call) => requireLossPermissions(options, ref, call),
     serve: ({ ref, ...given }) => acceptLoss(options, ref, given),
   });
 }

@@ -30,7 +30,7 @@ paths:
         - name: search
           in: query
           allowReserved: true
-          description: Text to find in the name, namespace, cluster or status message, or the name of a pod, PVC or PersistentVolume. Case-insensitive.
+          description: Text to find in the name, namespace, cluster or status message, the name of a pod, PVC or PersistentVolume, or a protection state. Case-insensitive.
           schema: { type: string, maxLength: 100 }
         - name: entityRef
           in: query
@@ -963,7 +963,7 @@ paths:
       operationId: AcceptRestoreTest
       summary: Accepts that the data which a failed test misses is gone
       description: >-
-        For users only, and not through another plugin. Requires stateful-apps.backup.restore. Later tests no longer compare with the earlier data.
+        For users only, and not through another plugin. Requires stateful-apps.backup.restore and enabled repairs. Later tests no longer compare with the earlier data.
       responses:
         '200':
           description: The test
@@ -981,7 +981,7 @@ paths:
       operationId: ListRestoreTests
       summary: The restore tests of all apps, newest first
       description: >-
-        Covers the apps on which the caller has stateful-apps.app.read. A page can be short or empty, so continue until nextCursor is absent.
+        Covers the apps on which the caller has stateful-apps.app.read. Tests are kept for 400 days.
       parameters:
         - { $ref: '#/components/parameters/testsSince' }
         - { $ref: '#/components/parameters/testsLimit' }

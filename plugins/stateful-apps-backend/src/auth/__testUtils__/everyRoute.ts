@@ -263,5 +263,37 @@ const BACKUPS: RouteCase[] = [
   ),
 ];
 
+const RESTORE_TESTS: RouteCase[] = [
+  read(
+    'GET /restore-tests',
+    { queryType: 'restore-tests', initiator },
+    { filters: true },
+  ),
+  readApp('/restore-tests', 'restore-tests', { initiator }),
+  readApp('/restore-tests/{id}', 'restore-test', { test: ID, initiator }),
+  write(
+    'GET /restore-tests/{id}/log',
+    ['diagnostics.read'],
+    ['app-read', 'medium', { queryType: 'restore-test-log', test: ID }],
+  ),
+  write(
+    'POST /restore-tests',
+    ['backup.rehearse'],
+    ['app-backup', 'high', { actionType: 'test', snapshot: ID }],
+    { body: { snapshot: ID } },
+  ),
+  write(
+    'POST /restore-tests/{id}/accept',
+    ['app.read', 'backup.restore'],
+    ['app-backup', 'high', { actionType: 'accept-test', test: ID }],
+  ),
+];
+
 /** At least one case for each route of the OpenAPI document. */
-export const EVERY_ROUTE = [...APPS, ...CREATION, ...OPERATIONS, ...BACKUPS];
+export const EVERY_ROUTE = [
+  ...APPS,
+  ...CREATION,
+  ...OPERATIONS,
+  ...BACKUPS,
+  ...RESTORE_TESTS,
+];
