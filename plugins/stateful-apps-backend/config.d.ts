@@ -172,9 +172,9 @@ export interface Config {
               string | HumanDuration | { cron: string } | { trigger: 'manual' };
           };
 
-      /** Trial restores of each app's newest backup into a scratch pod. */
+      /** Consul's exceptions from `statefulApps.restoreTests`. */
       rehearsal?: {
-        /** In the format of `schedule`. Requires `unattended`. Default: `off`. */
+        /** When each Consul's newest backup is tested, in the format of `schedule`. Requires `unattended`. Default: as `statefulApps.restoreTests` says. */
         schedule?:
           | string
           | false
@@ -188,7 +188,7 @@ export interface Config {
                 | { trigger: 'manual' };
             };
 
-        /** Allows scheduled rehearsals to use the repair credential without a user's approval. Default: `false`. */
+        /** Allows unattended tests of a Consul with ACLs or client certificates, whose scratch pod has neither. Default: `false`. */
         unattended?: boolean;
       };
 

@@ -7,6 +7,8 @@ import { idOf } from '../notifications/AppCases';
 import { Alerts } from '../notifications/createNotifications';
 import { Prunable } from '../records/retention';
 import { Installation, readInstallation } from '../protection/installation';
+import { RestoreTests } from '../protection/restoreTests/RestoreTests';
+import { TestTable } from '../protection/restoreTests/TestTable';
 import { Rehearsals } from './rehearsal/Rehearsals';
 import {
   BackupStorage,
@@ -38,6 +40,8 @@ type Options = FeatureContext &
     /** The clusters that any setting names. */
     namedClusters: ReadonlySet<string>;
     alerts: Alerts;
+    tests: RestoreTests;
+    testTable: TestTable;
   };
 
 export interface Backups {

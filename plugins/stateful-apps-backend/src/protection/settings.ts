@@ -43,7 +43,9 @@ export interface BackupSettings {
   /** Namespaces by cluster. */
   clusters: ReadonlyMap<string, readonly string[]>;
   schedule?: Schedule;
-  /** Set only if unattended rehearsals are allowed. */
+  /** `rehearsal.unattended`, which a Consul with ACLs or client certificates requires. */
+  allowsRehearsals?: boolean;
+  /** Replaces the schedule of restore tests for Consul. Set only with `allowsRehearsals`. */
   rehearsalSchedule?: Schedule;
   /** Settings that have no effect, each with its fix. */
   warnings: string[];
@@ -74,11 +76,11 @@ export function readBackupSettings(config: Config): BackupSettings {
   const warnings: string[] = [];
   if (rehearsal?.parsed.type === 'invalid') {
     warnings.push(
-      `No rehearsals are scheduled, because ${PATH}.rehearsal.schedule is invalid. ${rehearsal.parsed.error}`,
+      `${PATH}.rehearsal.schedule is invalid. ${rehearsal.parsed.error} It has no effect.`,
     );
   } else if (isActive(rehearsal) && !isUnattended) {
     warnings.push(
-      `No rehearsals are scheduled. They use the repair credential without a user's approval; set ${PATH}.rehearsal.unattended to true to allow that.`,
+      `${PATH}.rehearsal.schedule has no effect. Its tests use the repair credential without a user's approval; set ${PATH}.rehearsal.unattended to true to allow that.`,
     );
   }
   return {
@@ -86,7 +88,11 @@ export function readBackupSettings(config: Config): BackupSettings {
     schedule:
       readSchedule(config, `${PATH}.schedule`) ??
       toSchedule(DEFAULT_SCHEDULE, 'config'),
-    rehearsalSchedule: isUnattended ? rehearsal : undefined,
+    allowsRehearsals: isUnattended,
+    rehearsalSchedule:
+      isUnattended && rehearsal?.parsed.type !== 'invalid'
+        ? rehearsal
+        : undefined,
     warnings,
   };
 }

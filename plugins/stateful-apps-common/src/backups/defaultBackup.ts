@@ -23,12 +23,22 @@ export function defaultBackup({
 /**
  * The default backup, unless it was taken after the loss at `lostAt`. A recreated
  * StatefulSet has no recovery offer, and its newest backup may be of the empty cluster.
+ * A backup that a rehearsal found damaged gives way to an older one of the same data.
  */
 export function backupToRestore(backups: Backups): {
   id?: string;
   lostAt?: string;
 } {
   const id = defaultBackup(backups);
-  const lostAt = backups.items.find(it => it.id === id)?.afterLossAt;
-  return backups.recovery || lostAt === undefined ? { id } : { lostAt };
+  if (backups.recovery) return { id };
+  const { afterLossAt: lostAt, setUid } =
+    backups.items.find(it => it.id === id) ?? {};
+  if (lostAt !== undefined) return { lostAt };
+  const items = backups.items.filter(
+    it =>
+      it.setUid === setUid &&
+      !it.afterLossAt &&
+      it.rehearsal?.code !== 'Damaged',
+  );
+  return { id: defaultBackup({ items }) ?? id };
 }

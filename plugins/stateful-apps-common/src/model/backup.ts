@@ -1,5 +1,6 @@
 import { AppRef } from './ref';
 import { RestoreChanges } from './restoreChanges';
+import { RestoreTestCode } from './restoreTest';
 
 /**
  * Why a backup was taken.
@@ -102,6 +103,10 @@ export interface Rehearsal {
   note?: string;
   /** Why it failed. */
   error?: string;
+  /** Set if it failed. Only `Damaged` is the backup's fault; with any other code, the backup is not tested. */
+  code?: RestoreTestCode;
+  /** Set if it follows a rehearsal that found damage, with a new backup. */
+  isRetest?: true;
 }
 
 /** A verified backup, as the API lists it. @public */

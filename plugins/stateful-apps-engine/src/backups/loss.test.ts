@@ -253,6 +253,25 @@ describe('recoveryOffer', () => {
     });
   });
 
+  it.each([
+    [{ b46: ['failed'] }, 'b40', 'The newer backup b46 failed'],
+    [{ b46: ['not-tested', 'failed'] }, 'b40', 'The newer backup b46 failed'],
+    [{ b46: ['passed', 'failed'] }, 'b46', 'are lost\\.$'],
+    [{ b46: ['not-tested'] }, 'b46', 'are lost\\.$'],
+    [{ b46: ['failed'], b40: ['failed'] }, 'b46', 'no other backup has'],
+  ])('with the tests %j, is %s', (results, backupId, message) => {
+    const tests = Object.entries(results).flatMap(([copy, states]) =>
+      states.map(state => ({ copy, state })),
+    );
+    expect(
+      recoveryOffer(
+        { ...inputsOf('new', { lostAt: at(50) }), restoreTests: { tests } },
+        { reason: 'RecreatedEmpty' },
+        [backup(46), backup(40)],
+      ),
+    ).toMatchObject({ backupId, message: expect.stringMatching(message) });
+  });
+
   it('is offered for AllLost, and for no other status', () => {
     const inputs = inputsOf('old');
     const backups = [backup(10)];

@@ -10,6 +10,7 @@ import {
 } from '../common';
 import { isAhead } from '../status/consul/raftMarks';
 import { raftAnswersOf } from '../status/records/raftAnswers';
+import { hasBackupFailed } from '../status/volumes/testResults';
 import {
   candidatesOf,
   placeBackup,
@@ -64,7 +65,7 @@ export function survivingServers(inputs: AppInputs): RaftMark[] {
  * @internal
  */
 export function recoveryOffer(
-  inputs: Pick<AppInputs, 'raft' | 'statefulSet' | 'now'>,
+  inputs: Pick<AppInputs, 'raft' | 'statefulSet' | 'now' | 'restoreTests'>,
   verdict: Pick<AppVerdict, 'reason' | 'since'>,
   backups: readonly BackupManifest[],
 ): BackupsView['recovery'] {
@@ -74,16 +75,30 @@ export function recoveryOffer(
   const loss = isRecreated ? raft?.lost : undefined;
   const lostAt = loss?.at ?? verdict.since ?? inputs.now;
   const candidates = candidatesOf(backups, inputs);
-  const backup = candidates.find(
-    (it, position) => !isBehind(it, candidates[position + 1]),
+  const placeOf = (it: BackupManifest) => placeBackup(it, backups, inputs);
+  const newest = mostComplete(candidates);
+  if (!newest) return undefined;
+  const sound = candidates.filter(
+    it =>
+      !hasBackupFailed(inputs, it) &&
+      (placeOf(it) === 'expected' || it.afterLossAt === newest.afterLossAt),
   );
-  if (!backup) return undefined;
+  const backup = hasBackupFailed(inputs, newest)
+    ? (mostComplete(sound) ?? newest)
+    : newest;
 
   const age = formatDuration(Date.parse(lostAt) - Date.parse(backup.createdAt));
   const sentences = [
     `The backup was taken ${age} before the loss was detected. Writes after the backup are lost.`,
   ];
-  if (placeBackup(backup, backups, inputs) === 'unknown') {
+  if (hasBackupFailed(inputs, newest)) {
+    sentences.push(
+      backup === newest
+        ? 'It failed its restore test, but no other backup has the data.'
+        : `The newer backup ${newest.id} failed its restore test.`,
+    );
+  }
+  if (placeOf(backup) === 'unknown') {
     sentences.push(
       'A loss was accepted after it was taken, so it is unknown whether it has the lost data.',
     );
@@ -112,6 +127,12 @@ export function recoveryOffer(
   }
 
   return { backupId: backup.id, lostAt, message: sentences.join(' ') };
+}
+
+function mostComplete(newestFirst: readonly BackupManifest[]) {
+  return newestFirst.find(
+    (it, position) => !isBehind(it, newestFirst[position + 1]),
+  );
 }
 
 /** A survivor can lag so far that the backup before it has more data. */

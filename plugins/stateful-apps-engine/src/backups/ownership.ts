@@ -44,3 +44,12 @@ export function isOfOwners(
     owners.every(owner => former.includes(owner.toLowerCase()))
   );
 }
+
+/** Uploads, and backups of an emptied cluster or another StatefulSet, do not protect an app's data. @internal */
+export function hasOwnData(backup: BackupManifest, setUid: string): boolean {
+  return (
+    backup.setUid === setUid &&
+    backup.trigger !== 'upload' &&
+    !backup.isDuringLoss
+  );
+}

@@ -103,7 +103,7 @@ describe('previousBackup', () => {
       backupView({ createdAt: at(9) }),
       backupView({ createdAt: at(4), afterLossAt: at(3) }),
       backupView({ createdAt: at(3), isForeign: true }),
-      backupView({ createdAt: at(2), rehearsal: { state: 'failed' } }),
+      backupView({ createdAt: at(2), rehearsal: { code: 'Damaged' } }),
       backupView({ createdAt: at(1), id: 'good' }),
     ];
     expect(previousBackup(items, { createdAt: at(5) }).id).toBe('good');

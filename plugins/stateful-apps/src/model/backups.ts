@@ -153,7 +153,7 @@ export function decodeValue(
 
 /**
  * The backup to try after a backup was refused. Backups of an emptied cluster or
- * of another owner, and those that failed a rehearsal, are no substitute.
+ * of another owner, and those that a test found damaged, are no substitute.
  */
 export function previousBackup(
   newestFirst: BackupView[],
@@ -168,6 +168,6 @@ export function previousBackup(
       ({ afterLossAt, isForeign, rehearsal }) =>
         (!afterLossAt || afterLossAt === refused.afterLossAt) &&
         !isForeign &&
-        rehearsal?.state !== 'failed',
+        rehearsal?.code !== 'Damaged',
     );
 }

@@ -139,6 +139,7 @@ export const backupsMessages = {
     download: 'The snapshot could not be downloaded: {{message}}',
     rehearse: 'The restore test could not be started: {{message}}',
     rehearsalFailed: 'The restore test failed: {{message}}',
+    notTested: 'The backup was not tested: {{message}}',
   },
   diff: {
     title: 'Compare the backup of {{time}} with the live cluster',

@@ -28,6 +28,14 @@ beforeEach(() => {
   ];
 });
 
+it('restores no damaged backup by default, but rehearses it again', async () => {
+  backups.view.items[3].rehearsal = { state: 'failed', code: 'Damaged' };
+  await rig.run(RESTORE, ref, { isDryRun: true });
+  expect(rig.outputs.backupId).toBe('older');
+  await rig.run(REHEARSE, ref, { isDryRun: true });
+  expect(rig.outputs.backupId).toBe('newest');
+});
+
 describe.each([BACKUP, RESTORE, REHEARSE])('%s', action => {
   it('starts nothing in a dry run', async () => {
     await rig.run(action, ref, { isDryRun: true });

@@ -95,8 +95,8 @@ const outputSchema = z.object({
 
 /** @throws Error if no backup is safe to restore without being named. */
 function requireBackup(ref: AppRef, backups: BackupsView): string {
-  const { lostAt } = backupToRestore(backups);
-  if (lostAt === undefined) return defaultBackupId(ref, backups);
+  const { id, lostAt } = backupToRestore(backups);
+  if (lostAt === undefined) return id ?? defaultBackupId(ref, backups);
   throw new Error(
     `The newest backup of ${formatAppName(ref)} was taken after the data loss of ${lostAt}, and lacks the lost data. Name the backup to restore in the input \`backup\`.`,
   );

@@ -14,6 +14,17 @@ interface Row extends AppRef {
   pod: string | null;
 }
 
+/** A rehearsal, with its app. */
+export interface StoredRehearsal {
+  ref: AppRef;
+  /** Absent if the StatefulSet was gone, or an early release ran it. */
+  setUid?: string;
+  rehearsal: Rehearsal;
+}
+
+/** The errors for damage, as releases up to 0.11.0 stored them without a code. */
+const DAMAGE = /^(The restored data differs|Backup \S+ is damaged)/;
+
 /** The rehearsals of all backend replicas. */
 export class RehearsalTable {
   constructor(private readonly knex: Knex) {}
@@ -86,6 +97,27 @@ export class RehearsalTable {
     return rows.map(row => ({ ...parse(row), heartbeatAt: row.heartbeat_at }));
   }
 
+  /** The ended rehearsals since that time whose result is not among the restore tests. */
+  async unrecorded(since: string): Promise<StoredRehearsal[]> {
+    const keys = ['cluster', 'namespace', 'name', 'id'];
+    const rows = await this.#ended()
+      .where('heartbeat_at', '>', since)
+      .whereNotExists(
+        this.knex('restore_tests as test')
+          .whereNull('test.is_running')
+          .whereRaw(
+            keys
+              .map(it => `test.${it} = backup_rehearsals.${it}`)
+              .join(' and '),
+          ),
+      );
+    return rows.map(row => ({
+      ref: appColumns(row),
+      setUid: row.set_uid ?? undefined,
+      rehearsal: parse(row),
+    }));
+  }
+
   /** The pods of ended rehearsals that may still exist. */
   async leftovers(): Promise<Array<{ id: string; ref: AppRef; pod: string }>> {
     const rows = await this.#ended().whereNotNull('pod');
@@ -115,5 +147,8 @@ export class RehearsalTable {
 }
 
 function parse(row: Row): Rehearsal {
-  return JSON.parse(row.rehearsal);
+  const rehearsal: Rehearsal = JSON.parse(row.rehearsal);
+  const { state, code, error = '' } = rehearsal;
+  if (state !== 'failed' || code) return rehearsal;
+  return { ...rehearsal, code: DAMAGE.test(error) ? 'Damaged' : 'NoResult' };
 }

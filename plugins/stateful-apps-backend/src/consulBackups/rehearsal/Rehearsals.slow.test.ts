@@ -9,13 +9,15 @@ import {
   streamOf,
 } from '../../__testUtils__/snapshots';
 import { openDatabase } from '../../lib/database/openDatabase';
+import { RestoreTests } from '../../protection/restoreTests/RestoreTests';
+import { TestTable } from '../../protection/restoreTests/TestTable';
 import { Rehearsals } from './Rehearsals';
 
 jest.setTimeout(60_000);
 
 const databases = TestDatabases.create({ disableDocker: true });
 const REF = { cluster: 'prod', namespace: 'db', name: 'consul' };
-const BACKUP: any = { id: 'b1', consul: { datacenter: 'eu' } };
+const BACKUP: any = { id: 'b1', setUid: 'set', consul: { datacenter: 'eu' } };
 const AUTH_METHOD: any = [27, { Name: 'kubernetes' }];
 const RECORDS = [keyRecord('a', '1'), AUTH_METHOD];
 /** Kubernetes sorts the statuses by name, so an injected sidecar can come first. */
@@ -87,13 +89,18 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     const repository = {
       read: () => streamOf(snapshot),
       find: async id => (id === 'pruned' ? undefined : BACKUP),
+      isDamaged: async () => false,
     };
+    const tests = new RestoreTests({
+      testTable: new TestTable({ knex, clock }),
+    });
     const replica = (ownClock = clock) =>
       new Rehearsals({
         knex,
         clock: ownClock,
         logger: mockServices.logger.mock(),
         repository,
+        tests,
         gateway: cluster as any,
         repairSettings: {
           clusters: new Map(['prod', 'silent'].map(it => [it, ['db']])),
@@ -120,7 +127,17 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
             started();
           });
       });
-    return { knex, clock, cluster, repository, replica, rehearsals, run, hang };
+    return {
+      knex,
+      clock,
+      cluster,
+      repository,
+      replica,
+      rehearsals,
+      run,
+      hang,
+      tests,
+    };
   }
 
   it('restores into an isolated pod, records the time and deletes the pod', async () => {
@@ -178,6 +195,7 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     };
     expect(await run()).toMatchObject({
       state: 'failed',
+      code: 'Damaged',
       error: expect.stringContaining(error),
     });
   });
@@ -187,7 +205,8 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     cluster.load = async () => {
       throw new GatewayError('invalid', 'unsupported snapshot version 9');
     };
-    const { error } = await run(BACKUP, 500);
+    const { error, code } = await run(BACKUP, 500);
+    expect(code).toBe('NotOpened');
     expect(error).toContain('unsupported snapshot version 9');
     expect(cluster.pods.size).toBe(0);
   });
@@ -208,11 +227,15 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
   });
 
   it('says why the pod does not start, and deletes it', async () => {
-    const { cluster, run } = await setUp();
+    const { cluster, run, rehearsals, tests } = await setUp();
     const message = '0/3 nodes are available';
     cluster.status = { conditions: [{ type: 'PodScheduled', message }] };
     expect((await run(BACKUP, 5000)).error).toContain(message);
     expect(cluster.pods.size).toBe(0);
+    await rehearsals.stop();
+    expect(await tests.list({ limit: 9 })).toMatchObject([
+      { test: { state: 'not-tested', code: 'NotStarted', engine: 'consul' } },
+    ]);
   });
 
   it('says that the pod waits for a node, until the autoscaler gives up', async () => {
@@ -271,7 +294,7 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
   });
 
   it('cleans up after a killed backend', async () => {
-    const { cluster, clock, rehearsals, replica, hang } = await setUp();
+    const { cluster, clock, rehearsals, replica, hang, tests } = await setUp();
     const started = hang();
     // Its clock never moves, so it sends no heartbeat.
     await replica(new ManualClock()).start(REF, BACKUP);
@@ -283,6 +306,60 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
       state: 'failed',
       error: expect.stringContaining('The backend stopped'),
     });
+    expect(await tests.list({ limit: 9 })).toMatchObject([
+      { test: { state: 'not-tested' } },
+    ]);
+  });
+
+  it('starts each unattended rehearsal once, and two per cluster', async () => {
+    const { replica, cluster } = await setUp();
+    cluster.status = { phase: 'Pending' };
+    const [first, second] = [replica(), replica()];
+    const start = (backend, name) =>
+      backend.startUnattended(
+        { ...REF, name },
+        { ...BACKUP, setUid: name },
+        { inputs: {} },
+      );
+    expect(await start(first, 'a')).toBeDefined();
+    expect(await start(second, 'a')).toBeUndefined();
+    expect(await start(second, 'b')).toBeDefined();
+    expect(await start(first, 'c')).toBeUndefined();
+    await Promise.all([first.stop(), second.stop()]);
+    expect(await start(replica(), 'a')).toBeUndefined();
+    const third = replica();
+    expect(await start(third, 'c')).toBeDefined();
+    await third.stop();
+  });
+
+  it('records the rehearsals of 0.11.0 as restore tests', async () => {
+    const { knex, clock, rehearsals, tests } = await setUp();
+    const at = new Date(clock.now()).toISOString();
+    const errors = [
+      undefined,
+      'The restored data differs from the backup. Keys that are missing: 1.',
+      'Backup b1 is damaged: the file was cut short.',
+      'The scratch pod cannot be created: exceeded quota',
+    ];
+    for (const [index, error] of errors.entries()) {
+      const [id, state] = [`old-${index}`, error ? 'failed' : 'passed'];
+      const times = { startedAt: at, finishedAt: at };
+      await knex('backup_rehearsals').insert({
+        ...{ ...REF, id, backup_id: 'b1', heartbeat_at: at },
+        rehearsal: JSON.stringify({
+          id,
+          backupId: 'b1',
+          state,
+          error,
+          ...times,
+        }),
+      });
+    }
+    await rehearsals.sweep();
+    const listed = (await tests.list({ limit: 9 })).reverse();
+    expect(listed.map(it => [it.appUid, it.test.state])).toEqual(
+      ['passed', 'failed', 'failed', 'not-tested'].map(it => ['set', it]),
+    );
   });
 
   it('retries a failed deletion, and spares a foreign pod of the same name', async () => {
@@ -298,7 +375,7 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     expect([...cluster.pods.keys()]).toEqual([foreign]);
   });
 
-  it('keeps a slot and deletes pods while another cluster hangs', async () => {
+  it('deletes pods while another cluster hangs', async () => {
     const { cluster, clock, rehearsals, replica, hang } = await setUp();
     const killed = replica(new ManualClock());
     const silent = [...'abcd'].map(name => ({
@@ -307,10 +384,8 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
       name,
     }));
     for (const ref of [...silent, REF]) {
-      expect(killed.hasSlot(ref)).toBe(true);
       await Promise.all([hang(), killed.start(ref, BACKUP)]);
     }
-    expect(killed.hasSlot(silent[0])).toBe(false);
     await clock.advance(61_000);
     const asked: string[] = [];
     cluster.deleteObject = async target => {

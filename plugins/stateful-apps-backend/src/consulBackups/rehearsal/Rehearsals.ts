@@ -16,17 +16,21 @@ import { hasSlot } from '@stateful-apps/engine/backups';
 import { SCRATCH_MINUTES } from '@stateful-apps/engine/operations';
 import { completedSet } from '@stateful-apps/engine/status';
 import { Knex } from 'knex';
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { Clock, sleep } from '../../lib/clock';
 import { RepairSettings } from '../../lib/repairSettings';
+import { RestoreTests } from '../../protection/restoreTests/RestoreTests';
 import { BackupRepository } from '../types';
 import { RehearsalTable } from './RehearsalTable';
-import { rehearse } from './rehearse';
+import { codeOf, RehearsalError, RehearsalResult, rehearse } from './rehearse';
 import { deleteScratchPod, scratchPodName } from './scratchPod';
+import { testOfRehearsal } from './testOfRehearsal';
 
 const HEARTBEAT_MS = 10_000;
 /** A rehearsal without a heartbeat for this long has lost its backend. */
 const ABANDONED_MS = 60_000;
+/** Older rehearsals do not become restore tests, which expire some weeks later. */
+const RECORDED_MS = 365 * 86_400_000;
 const MAX_ERROR_LENGTH = 1000;
 const INTERRUPTED =
   'The backend stopped during the restore test. Start the test again.';
@@ -37,13 +41,22 @@ interface Options {
   knex: Knex;
   clock: Clock;
   logger: LoggerService;
-  repository: Pick<BackupRepository, 'read' | 'find'>;
+  repository: Pick<BackupRepository, 'read' | 'find' | 'isDamaged'>;
+  tests: Pick<RestoreTests, 'record' | 'reserve'>;
   gateway: RepairGateway;
   repairSettings: Pick<RepairSettings, 'off' | 'clusters'>;
   inputs: (ref: AppRef) => AppInputs | undefined;
 }
 
-/** Runs trial restores, one at a time per app across all backend replicas. */
+/** Each backend replica derives the same UUID for an app's next test, so only one starts it. */
+function nextId(appUid: string, inputs: AppInputs): string {
+  return createHash('sha256')
+    .update(`${appUid} ${inputs.restoreTests?.tests[0]?.id}`)
+    .digest('hex')
+    .replace(/(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
+}
+
+/** Runs Consul's restore tests, one at a time per app across all backend replicas. */
 export class Rehearsals {
   readonly #table: RehearsalTable;
   readonly #shutdown = new AbortController();
@@ -53,13 +66,14 @@ export class Rehearsals {
   readonly #sweeping = new Set<string>();
   /** The last error by rehearsal ID, so that a lasting one is logged once. */
   readonly #deletionErrors = new Map<string, string>();
+  #sweptAt = -Infinity;
 
   constructor(private readonly options: Options) {
     this.#table = new RehearsalTable(options.knex);
   }
 
   /** Why the app's backups cannot be rehearsed; `undefined` if they can. */
-  whyUnavailable({ cluster, namespace }: AppRef): string | undefined {
+  #whyUnavailable({ cluster, namespace }: AppRef): string | undefined {
     const { off, clusters } = this.options.repairSettings;
     if (
       off === undefined &&
@@ -70,11 +84,6 @@ export class Rehearsals {
     return `Restore tests use the repair credential. Set statefulApps.repair.enabled, and list namespace ${namespace} of cluster ${cluster} in statefulApps.repair.clusters.`;
   }
 
-  /** Whether a scheduled rehearsal may start now. */
-  hasSlot({ cluster }: AppRef): boolean {
-    return hasSlot(cluster, [...this.#runs.values()]);
-  }
-
   /**
    * Returns once the rehearsal is recorded, and runs it in the background.
    *
@@ -83,25 +92,55 @@ export class Rehearsals {
   async start(
     ref: AppRef,
     backup: BackupManifest,
-    startedBy?: string,
+    startedBy: string,
   ): Promise<Rehearsal> {
-    const reason = this.whyUnavailable(ref);
+    const { inputs, tests } = this.options;
+    const reason = this.#whyUnavailable(ref);
     if (reason) throw new NotAllowedError(reason);
     await this.#failAbandoned();
-    const rehearsal: Rehearsal = {
-      id: randomUUID(),
-      backupId: backup.id,
-      state: 'running',
-      startedAt: this.#now(),
-      ...(startedBy && { startedBy }),
-    };
-    const set = this.options.inputs(ref)?.statefulSet;
+    await this.#recordEnded();
+    const rehearsal = { ...this.#running(randomUUID(), backup), startedBy };
+    const set = inputs(ref)?.statefulSet;
+    const setUid = set && appUidOf(set);
     const pod = scratchPodName(ref, rehearsal.id);
-    await this.#table.insert(ref, rehearsal, pod, set && appUidOf(set));
-    const run: Promise<void> = this.#run(ref, backup, rehearsal)
-      .catch(error => this.#warn('Cannot record a rehearsal', error))
-      .finally(() => this.#runs.delete(run));
-    this.#runs.set(run, ref.cluster);
+    await this.#table.insert(ref, rehearsal, pod, setUid);
+    const test = testOfRehearsal({ setUid, rehearsal }, backup);
+    // A user's rehearsal waits for no slot, but takes a free one.
+    if (!(await tests.reserve(ref, test.appUid, test)))
+      await tests.record(ref, test.appUid, test);
+    this.#launch(ref, backup, rehearsal);
+    return rehearsal;
+  }
+
+  /** Starts an unattended rehearsal, unless no slot is free or another backend replica has started it. */
+  async startUnattended(
+    ref: AppRef,
+    backup: BackupManifest,
+    { inputs, isRetest }: { inputs: AppInputs; isRetest: boolean },
+  ): Promise<Rehearsal | undefined> {
+    const { tests } = this.options;
+    if (!hasSlot(ref.cluster, [...this.#runs.values()])) return undefined;
+    const { setUid } = backup;
+    const rehearsal: Rehearsal = {
+      ...this.#running(nextId(setUid, inputs), backup),
+      ...(isRetest && { isRetest }),
+    };
+    const test = testOfRehearsal({ setUid, rehearsal }, backup);
+    if (!(await tests.reserve(ref, setUid, test))) return undefined;
+    const pod = scratchPodName(ref, rehearsal.id);
+    try {
+      await this.#table.insert(ref, rehearsal, pod, setUid);
+    } catch (error) {
+      await tests.record(ref, setUid, {
+        ...test,
+        state: 'not-tested',
+        code: 'NotStarted',
+        reason: 'Another test of the app was running, or the database failed.',
+        finishedAt: this.#now(),
+      });
+      throw error;
+    }
+    this.#launch(ref, backup, rehearsal);
     return rehearsal;
   }
 
@@ -120,6 +159,11 @@ export class Rehearsals {
   async sweep(): Promise<void> {
     try {
       await this.#failAbandoned();
+      const now = this.options.clock.elapsed();
+      if (now - this.#sweptAt >= ABANDONED_MS) {
+        this.#sweptAt = now;
+        await this.#recordEnded();
+      }
       const leftovers = await this.#table.leftovers();
       const clusters = new Set(leftovers.map(it => it.ref.cluster));
       await Promise.all(
@@ -142,9 +186,25 @@ export class Rehearsals {
     this.#sweeping.add(cluster);
     for (const leftover of leftovers.filter(it => it.ref.cluster === cluster)) {
       if (this.#shutdown.signal.aborted) break;
-      if (!this.whyUnavailable(leftover.ref)) await this.#deletePod(leftover);
+      if (!this.#whyUnavailable(leftover.ref)) await this.#deletePod(leftover);
     }
     this.#sweeping.delete(cluster);
+  }
+
+  #running(id: string, backup: BackupManifest): Rehearsal {
+    return {
+      id,
+      backupId: backup.id,
+      state: 'running',
+      startedAt: this.#now(),
+    };
+  }
+
+  #launch(ref: AppRef, backup: BackupManifest, rehearsal: Rehearsal): void {
+    const run: Promise<void> = this.#run(ref, backup, rehearsal)
+      .catch(error => this.#warn('Cannot record a rehearsal', error))
+      .finally(() => this.#runs.delete(run));
+    this.#runs.set(run, ref.cluster);
   }
 
   async #run(
@@ -157,7 +217,7 @@ export class Rehearsals {
     const signal = AbortSignal.any([controller.signal, this.#shutdown.signal]);
     const watchdog = this.#watch(id, controller);
 
-    let result: Awaited<ReturnType<typeof rehearse>>;
+    let result: RehearsalResult;
     try {
       const inputs = this.options.inputs(ref);
       const container = inputs && completedSet(inputs)?.app.endpoint?.container;
@@ -173,7 +233,12 @@ export class Rehearsals {
         ...{ gateway, repository, clock, signal },
       });
     } catch (error) {
-      result = { error: (signal.aborted ? signal.reason : error).message };
+      const cause = signal.aborted ? signal.reason : error;
+      const isDamaged = await this.options.repository
+        .isDamaged(backup)
+        .catch(() => false);
+      const code = isDamaged ? 'Damaged' : codeOf(cause, 'NoResult');
+      result = { error: cause.message, code };
     }
     // After an interrupted request the pod can appear late, so `sweep` checks again.
     await this.#deletePod(
@@ -202,7 +267,8 @@ export class Rehearsals {
       if (!isOurs) controller.abort(new Error(INTERRUPTED));
       else if (clock.elapsed() >= deadline) {
         controller.abort(
-          new Error(
+          new RehearsalError(
+            'TimedOut',
             `The restore test did not finish within ${SCRATCH_MINUTES} minutes.`,
           ),
         );
@@ -212,7 +278,7 @@ export class Rehearsals {
 
   async #finish(
     rehearsal: Rehearsal,
-    { error, ...measured }: Pick<Rehearsal, 'restoreMs' | 'counts' | 'error'>,
+    { error, ...measured }: RehearsalResult,
   ): Promise<void> {
     await this.#table.finish({
       ...rehearsal,
@@ -222,12 +288,24 @@ export class Rehearsals {
       finishedAt: this.#now(),
       ...(error && { error: cleanText(error, MAX_ERROR_LENGTH) }),
     });
+    await this.#recordEnded();
+  }
+
+  /** Reads the results from the table, so it also finds those of an earlier release, and of a backend that stopped right after one. */
+  async #recordEnded(): Promise<void> {
+    const { repository, tests, clock } = this.options;
+    const since = new Date(clock.now() - RECORDED_MS).toISOString();
+    for (const stored of await this.#table.unrecorded(since)) {
+      const backup = await repository.find(stored.rehearsal.backupId);
+      const test = testOfRehearsal(stored, backup);
+      await tests.record(stored.ref, test.appUid, test);
+    }
   }
 
   async #failAbandoned(): Promise<void> {
     for (const { heartbeatAt, ...rehearsal } of await this.#table.running()) {
       if (this.options.clock.now() - Date.parse(heartbeatAt) > ABANDONED_MS) {
-        await this.#finish(rehearsal, { error: INTERRUPTED });
+        await this.#finish(rehearsal, { error: INTERRUPTED, code: 'NoResult' });
       }
     }
   }
@@ -253,7 +331,7 @@ export class Rehearsals {
   async #prune(ref: AppRef): Promise<void> {
     const rehearsals = await this.#table.list(ref);
     const latest = new Map(rehearsals.map(it => [it.backupId, it.id]));
-    // The newest stays in any case, because the schedule counts from it.
+    // The newest stays in any case, because `RestoreTrials` may not have read it yet.
     for (const { id, backupId } of rehearsals.slice(0, -1)) {
       const isLatest = latest.get(backupId) === id;
       if (!isLatest || !(await this.options.repository.find(backupId))) {

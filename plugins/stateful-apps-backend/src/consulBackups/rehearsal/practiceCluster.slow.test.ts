@@ -70,6 +70,7 @@ it('rehearses a snapshot through the gateway on the practice cluster', async () 
       },
       logger: mockServices.logger.mock(),
       repository: { read: () => streamOf(snapshot), find: jest.fn() },
+      tests: { reserve: async () => true, record: async () => {} },
       gateway: stack.repairGateway,
       repairSettings: { clusters: new Map([['practice', ['course']]]) },
       inputs: () => undefined,

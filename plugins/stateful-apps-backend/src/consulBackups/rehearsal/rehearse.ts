@@ -2,6 +2,7 @@ import {
   AppRef,
   BackupManifest,
   Rehearsal,
+  RestoreTestCode,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   isPullStuck,
@@ -72,13 +73,36 @@ interface StatefulSet {
   };
 }
 
+/** What a rehearsal has found. */
+export type RehearsalResult = Pick<
+  Rehearsal,
+  'restoreMs' | 'counts' | 'error' | 'code'
+>;
+
+/** Ends a rehearsal with a known cause. */
+export class RehearsalError extends Error {
+  constructor(
+    readonly code: RestoreTestCode,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
 /** The scratch pod has ended, so retrying is pointless. */
-class PodEndedError extends Error {}
+class PodEndedError extends RehearsalError {}
+
+/** The error's cause, or `otherwise` if it names none. */
+export const codeOf = (
+  error: unknown,
+  otherwise: RestoreTestCode,
+): RestoreTestCode =>
+  error instanceof RehearsalError ? error.code : otherwise;
 
 /** Restores the backup into a new scratch pod and compares the result. The caller deletes the pod. */
 export async function rehearse(
   context: RehearsalContext,
-): Promise<Pick<Rehearsal, 'restoreMs' | 'counts' | 'error'>> {
+): Promise<RehearsalResult> {
   const { id, ref, repository, backup, signal } = context;
   const read = () => repository.read(backup, { signal });
   const expected = await digestSnapshot(read());
@@ -95,7 +119,9 @@ export async function rehearse(
     datacenter: backup.consul.datacenter,
   });
   const scratch = { ...context, pod };
-  const target = await startScratchPod(scratch);
+  const target = await startScratchPod(scratch).catch(error => {
+    throw new RehearsalError('NotStarted', error.message);
+  });
   await context.onStarted();
   return restoreInScratchPod(scratch, target, read, expected);
 }
@@ -106,7 +132,7 @@ export async function restoreInScratchPod(
   target: RepairTarget,
   read: () => AsyncIterable<Uint8Array>,
   expected: SnapshotDigest,
-): Promise<Pick<Rehearsal, 'restoreMs' | 'counts' | 'error'>> {
+): Promise<RehearsalResult> {
   const { gateway, clock, signal } = context;
   const save = () => gateway.save(target, 'snapshot', { signal });
 
@@ -124,7 +150,9 @@ export async function restoreInScratchPod(
     // If Consul crashed, the pod's status shows the reason a moment later.
     await retry(context, EXIT_MS, () => Promise.reject(error)).catch(cause => {
       const reason = cause.message.trim().replace(/\.$/, '');
-      throw new Error(
+      // The file's checksums have matched, so a refusal shows no damage.
+      throw new RehearsalError(
+        codeOf(cause, 'NotOpened'),
         `Consul did not restore the snapshot. ${reason}.${
           context.trial ? '' : ' If this repeats, test the previous backup.'
         }`,
@@ -141,6 +169,7 @@ export async function restoreInScratchPod(
     restoreMs,
     counts: actual.counts,
     ...(problems.length > 0 && {
+      code: 'Damaged',
       error: `The restored data differs from the backup. ${problems.join(' ')}`,
     }),
   };
@@ -263,18 +292,22 @@ async function readPod(context: ScratchContext): Promise<PodObject> {
   const pod = (await gateway.getObject(podRef(ref, metadata.name), {
     signal,
   })) as PodObject | undefined;
-  if (!pod) throw new PodEndedError('The scratch pod was deleted.');
+  if (!pod) throw new PodEndedError('NoResult', 'The scratch pod was deleted.');
   const exit = containerState(pod, spec.containers[0].name).terminated;
   if (exit) {
     // The rest of the log is not shown: reading logs is a separate permission.
     const fatal = exit.message?.match(/^(panic:|==>) (?!Log data).*/gm)?.at(-1);
     if (fatal) await context.trial?.onOutput(fatal);
     throw new PodEndedError(
+      exit.reason === 'OOMKilled' ? 'OutOfMemory' : 'NotOpened',
       `Consul exited with code ${exit.exitCode} (${(!context.trial && fatal) || exit.reason}).`,
     );
   }
   if (pod.status?.phase === 'Failed') {
-    throw new PodEndedError(`The scratch pod failed: ${pod.status.message}`);
+    throw new PodEndedError(
+      'NoResult',
+      `The scratch pod failed: ${pod.status.message}`,
+    );
   }
   return pod;
 }

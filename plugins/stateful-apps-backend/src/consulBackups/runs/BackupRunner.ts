@@ -10,6 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
 import { marksOfBackup } from '@stateful-apps/engine/backups';
+import { backupsOfTests } from '@stateful-apps/engine/restoreTests';
 import { randomUUID } from 'node:crypto';
 import { AppLookup } from '../../status/AppLookup';
 import { AppRecord } from '../../status/AppStore';
@@ -116,7 +117,11 @@ export class BackupRunner implements BackupTaker {
       const restoring = (await repairs.running()).flatMap(({ request }) =>
         isRestore(request) ? [request.backup] : [],
       );
-      const keep = [...restoring, ...(await rehearsing())];
+      const keep = [
+        ...restoring,
+        ...(await rehearsing()),
+        ...backupsOfTests(apps.inputsOf(ref)),
+      ];
       await repository.prune(ref, { keep });
     } catch (error) {
       this.options.tracker.warn(ref, 'delete expired backups')(error);

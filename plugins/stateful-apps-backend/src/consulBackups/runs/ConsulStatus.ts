@@ -3,7 +3,11 @@ import {
   BackupStatus,
 } from '@stateful-apps/backstage-plugin-common';
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
-import { backupStatusOf, findMissingData } from '@stateful-apps/engine/backups';
+import {
+  backupStatusOf,
+  findMissingData,
+  hasOwnData,
+} from '@stateful-apps/engine/backups';
 import { ScheduleReport } from '@stateful-apps/engine/notifications';
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../status/AppStore';
@@ -186,12 +190,11 @@ function takenBackups(
   );
 }
 
-/** Uploads, and backups of an emptied cluster or an earlier StatefulSet, do not protect the app's data. */
 function ownBackups(
-  record: AppRecord,
+  { statefulSet }: AppRecord,
   backups: readonly BackupManifest[],
 ): BackupManifest[] {
-  return takenBackups(record, backups).filter(it => !it.isDuringLoss);
+  return backups.filter(it => hasOwnData(it, appUidOf(statefulSet)));
 }
 
 /** Omits the ID of an earlier StatefulSet's backup, which can be another owner's. */

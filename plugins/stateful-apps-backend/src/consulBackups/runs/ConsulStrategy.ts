@@ -4,23 +4,40 @@ import {
   BackupTrigger,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { survivingServers } from '@stateful-apps/engine/backups';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
+import { hasOwnData, survivingServers } from '@stateful-apps/engine/backups';
 import { isInOutage } from '@stateful-apps/engine/notifications';
+import { planRehearsal } from '@stateful-apps/engine/restoreTests';
 import { Clock, isoTime } from '../../lib/clock';
-import { nextDueAt } from '../../lib/schedule';
+import { TestTable } from '../../protection/restoreTests/TestTable';
 import { AppRecord } from '../../status/AppStore';
 import { InputsSource } from '../../status/sources';
 import { Rehearsals } from '../rehearsal/Rehearsals';
-import { BackupSettings, scheduleOf, whyDisabled } from '../../protection/settings';
+import {
+  BackupSettings,
+  scheduleOf,
+  whyDisabled,
+} from '../../protection/settings';
 import { BackupRepository } from '../types';
 import { BackupRunner } from './BackupRunner';
 import { StoredRun } from '../../protection/scheduler/BackupRuns';
-import { BackupStrategy, Turn } from '../../protection/scheduler/BackupScheduler';
-import { BackupState, BackupStates, setKeyOf } from '../../protection/scheduler/BackupStates';
+import {
+  BackupStrategy,
+  Turn,
+} from '../../protection/scheduler/BackupScheduler';
+import {
+  BackupState,
+  BackupStates,
+  setKeyOf,
+} from '../../protection/scheduler/BackupStates';
 import { Reading } from '../../protection/scheduler/BackupStatuses';
 import { ConsulStatus } from './ConsulStatus';
 import { dueAfter, syncDueTime } from '../../protection/scheduler/dueTimes';
-import { isOfSet, RepairActivity, RepairSummary } from '../../protection/scheduler/RepairActivity';
+import {
+  isOfSet,
+  RepairActivity,
+  RepairSummary,
+} from '../../protection/scheduler/RepairActivity';
 
 /** A backup that fails after a repair is retried for this long. */
 const AFTER_REPAIR_MS = 3_600_000;
@@ -44,6 +61,7 @@ export class ConsulStrategy implements BackupStrategy {
       repository: BackupRepository;
       storeError?: string;
       rehearsals: Rehearsals;
+      testTable: Pick<TestTable, 'isFull'>;
       auditor: AuditorService;
       clock: Clock;
       logger: LoggerService;
@@ -86,17 +104,12 @@ export class ConsulStrategy implements BackupStrategy {
     const set = setKeyOf(record);
     const schedule = scheduleOf(settings, record.statefulSet);
     const isRunning = record.statefulSet.replicas > 0;
-    let state = await syncDueTime(this.options, set, turn.state, {
-      name: 'backup',
+    const state = await syncDueTime(this.options, set, turn.state, {
       schedule: isRunning ? schedule : undefined,
       newestAt: async () =>
         (await repository.list(ref)).find(
           it => it.setUid === set.setUid && it.trigger !== 'upload',
         )?.createdAt,
-    });
-    state = await syncDueTime(this.options, set, state, {
-      name: 'rehearsal',
-      schedule: isRunning ? settings.rehearsalSchedule : undefined,
     });
     if (!isRunning || this.#waitsForRepair(turn)) return state;
 
@@ -110,7 +123,14 @@ export class ConsulStrategy implements BackupStrategy {
     if (isInOutage(record.assessed) && this.#lacksLeader(record)) return state;
     const occasion = this.#repairOccasion(turn);
     if (occasion) await attempt('after-repair', occasion);
-    if (!turn.repair) await this.#rehearseIfDue(record, state);
+    // A test that cannot start must not cost the app its backup.
+    if (!turn.repair)
+      await this.#test(record, it => attempt('schedule', it)).catch(error =>
+        this.options.logger.warn(
+          `Could not start the restore test of ${stringifyAppRef(ref)}.`,
+          toError(error),
+        ),
+      );
 
     const dueAt = state.backup_due_at;
     if (!schedule || !dueAt) return state;
@@ -183,44 +203,41 @@ export class ConsulStrategy implements BackupStrategy {
     return `outage:${highest.lastTerm}:${firstId.slice(0, 64)}`;
   }
 
-  async #rehearseIfDue(record: AppRecord, state: BackupState): Promise<void> {
-    const { settings, states, repository, rehearsals, clock } = this.options;
-    const { ref } = record.view;
-    const { rehearsalSchedule: schedule } = settings;
-    const dueAt = state.rehearsal_due_at;
-    if (!schedule || !dueAt || dueAt > isoTime(clock)) return;
-    if (rehearsals.whyUnavailable(ref) || !rehearsals.hasSlot(ref)) return;
-    const set = setKeyOf(record);
-    const isClaimed = await states.update(
-      set,
-      { rehearsal_due_at: nextDueAt(schedule.parsed, clock.now()) },
-      { rehearsal_due_at: dueAt },
-    );
-    if (!isClaimed) return;
-    const backup = (await repository.listWithRenamed(ref, set.setUid)).find(
+  /** Starts the test that is due, or the backup that a failed test waits for. */
+  async #test(
+    { view, statefulSet }: AppRecord,
+    takeBackup: (occasion: string) => Promise<unknown>,
+  ): Promise<void> {
+    const { repository, rehearsals, testTable, auditor, clock } = this.options;
+    const { ref, protection } = view;
+    const { state, nextAt, running } = protection?.test ?? {};
+    const isDue = nextAt !== undefined && nextAt <= isoTime(clock);
+    if (running || (!isDue && state !== 'failed')) return;
+    const inputs = this.options.inputs.inputsOf(ref);
+    if (!inputs) return;
+    const { next, needsBackupAfter } = planRehearsal(inputs);
+    if (needsBackupAfter) await takeBackup(`retest:${needsBackupAfter}`);
+    if (!next || next.at > clock.now() || testTable.isFull(ref.cluster)) return;
+    const setUid = appUidOf(statefulSet);
+    const backup = (await repository.listWithRenamed(ref, setUid)).find(
       it =>
-        it.setUid === set.setUid && it.trigger !== 'upload' && !it.isDuringLoss,
+        hasOwnData(it, setUid) &&
+        it.createdAt === inputs.backups?.status?.lastAt,
     );
-    if (!backup) return;
-    const event = await this.options.auditor.createEvent({
+    const started =
+      backup &&
+      (await rehearsals.startUnattended(ref, backup, { ...next, inputs }));
+    if (!started) return;
+    const event = await auditor.createEvent({
       eventId: 'app-backup',
       severityLevel: 'high',
       meta: {
         actionType: 'rehearse',
         app: { ...ref },
         backup: backup.id,
-        trigger: 'schedule',
+        trigger: next.isRetest ? 'retest' : 'schedule',
       },
     });
-    try {
-      const { id } = await rehearsals.start(ref, backup);
-      await event.success({ meta: { rehearsal: id } });
-    } catch (error) {
-      await event.fail({ error: toError(error) });
-      this.options.logger.warn(
-        `Could not start the scheduled rehearsal of ${stringifyAppRef(ref)}.`,
-        toError(error),
-      );
-    }
+    await event.success({ meta: { rehearsal: started.id } });
   }
 }

@@ -20,6 +20,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import {
+  hasOwnData,
   hasSlot,
   marksOfUpload,
   recoveryOffer,
@@ -245,14 +246,28 @@ export class BackupService {
     }
   }
 
+  /** @param id - Default: the newest backup with the app's data. */
   async rehearse(
     ref: AppRef,
-    id: string,
+    id: string | undefined,
     call: CallOptions,
   ): Promise<Rehearsal> {
     const { access, rehearsals } = this.options;
-    const backup = await access.resolve(ref, id, call.credentials);
+    const backup = id
+      ? await access.resolve(ref, id, call.credentials)
+      : await this.#newest(ref, call);
     return rehearsals.start(ref, backup, callerOf(call.credentials));
+  }
+
+  async #newest(ref: AppRef, { credentials }: CallOptions) {
+    const { access, apps } = this.options;
+    const setUid = appUidOf(apps.record(ref).statefulSet);
+    const backups = await access.list(ref, credentials);
+    const backup = backups.find(it => hasOwnData(it, setUid));
+    if (backup) return backup;
+    throw new ConflictError(
+      `${formatAppName(ref)} has no backup of its data to test. Take a backup, or name one.`,
+    );
   }
 
   #scheduleView(

@@ -21,8 +21,6 @@ export interface BackupState {
   backup_schedule: string | null;
   /** Advances only after a success, so a time long past means overdue. */
   backup_due_at: string | null;
-  rehearsal_schedule: string | null;
-  rehearsal_due_at: string | null;
   last_run_id: string | null;
   last_error: string | null;
   /** When the last scheduled VolumeSnapshot set was started. It names the set. */
@@ -34,8 +32,6 @@ export interface BackupState {
 const EMPTY: BackupState = {
   backup_schedule: null,
   backup_due_at: null,
-  rehearsal_schedule: null,
-  rehearsal_due_at: null,
   last_run_id: null,
   last_error: null,
   set_started_at: null,

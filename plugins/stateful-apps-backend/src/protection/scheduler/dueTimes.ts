@@ -14,17 +14,15 @@ export async function syncDueTime(
   set: SetKey,
   state: BackupState,
   task: {
-    name: 'backup' | 'rehearsal';
     schedule: Schedule | undefined;
     /** If set, the schedule counts from this time. Without one, or after a missed run, it starts now. */
     newestAt?: () => Promise<string | undefined>;
   },
 ): Promise<BackupState> {
-  const { name, schedule, newestAt } = task;
+  const { schedule, newestAt } = task;
   const active = isActive(schedule) ? schedule.parsed : undefined;
   const key = active ? JSON.stringify({ ...active, warning: undefined }) : null;
-  const column = `${name}_schedule` as const;
-  if (state[column] === key) return state;
+  if (state.backup_schedule === key) return state;
   let dueAt = active ? nextDueAt(active, clock.now()) : null;
   if (active && newestAt) {
     const newest = await newestAt();
@@ -34,8 +32,8 @@ export async function syncDueTime(
   }
   await states.update(
     set,
-    { [column]: key, [`${name}_due_at`]: dueAt },
-    { [column]: state[column] },
+    { backup_schedule: key, backup_due_at: dueAt },
+    { backup_schedule: state.backup_schedule },
   );
   return states.get(set);
 }

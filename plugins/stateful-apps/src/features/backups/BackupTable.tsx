@@ -24,6 +24,7 @@ const REHEARSAL_TONES = {
   running: 'busy',
   passed: 'good',
   failed: 'bad',
+  none: 'warn',
 } as const;
 
 const useStyles = makeStyles(
@@ -190,7 +191,8 @@ function Rehearsed({ rehearsal }: { rehearsal?: Rehearsal }) {
   if (!rehearsal) {
     return <State tone="quiet" word={t('backups.rehearsal.none')} />;
   }
-  const { state, startedAt, restoreMs, error, note } = rehearsal;
+  const { code, startedAt, restoreMs, error, note } = rehearsal;
+  const state = code && code !== 'Damaged' ? 'none' : rehearsal.state;
   const detail = error ?? note;
   const time = formatTime(startedAt);
   const when =

@@ -203,10 +203,24 @@ describe('BackupsPanel', () => {
     await screen.findByText(note);
     Object.assign(backups.view.items[1].rehearsal, {
       state: 'failed',
+      code: 'Damaged',
       error: 'Two tokens are missing.',
     });
     await screen.findByText('The restore test failed: Two tokens are missing.');
     expect(await rowOf('old')).toHaveTextContent('VerifiedFailed');
+  });
+
+  it('does not blame the backup for a pod that did not start', async () => {
+    show();
+    await press('Test', 'old');
+    await screen.findByText('Running');
+    Object.assign(backups.view.items[1].rehearsal, {
+      state: 'failed',
+      code: 'NotStarted',
+      error: 'No quota.',
+    });
+    await screen.findByText('The backup was not tested: No quota.');
+    expect(await rowOf('old')).toHaveTextContent('VerifiedNot tested');
   });
 
   it('does not call a refused rehearsal failed', async () => {

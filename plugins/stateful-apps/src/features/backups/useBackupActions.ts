@@ -86,7 +86,10 @@ function describeAttempt(
   { runs, items }: BackupsView,
   t: Translate,
 ): { status?: string; error?: string } {
-  const failure = (of: typeof operation | 'rehearsalFailed', message = '') => ({
+  const failure = (
+    of: typeof operation | 'rehearsalFailed' | 'notTested',
+    message = '',
+  ) => ({
     error: t(`backups.error.${of}`, {
       message: visibleSentence(message),
     }),
@@ -105,7 +108,7 @@ function describeAttempt(
     return { status: t(`backups.done.${operation}`) };
   }
   // The panel already has an alert for a failed backup.
-  return operation === 'create'
-    ? {}
-    : failure('rehearsalFailed', started.error);
+  if (operation === 'create') return {};
+  const isDamaged = 'code' in started && started.code === 'Damaged';
+  return failure(isDamaged ? 'rehearsalFailed' : 'notTested', started.error);
 }

@@ -21,9 +21,11 @@ import {
 import { readRejection } from '../../../status/consul/tokenRejection';
 import { AssessContext } from '../../../status/context';
 import { isLive, unknownReason } from '../../../status/contextQueries';
+import { hasBackupFailed } from '../../../status/volumes/testResults';
 import { showPodsCommand } from '../../facts/commands';
 import { tasksAfterRestore } from '../../judge/chartTasks';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';
+import { createRisk } from '../../judge/riskRules';
 import { checkCompatibility } from './checkCompatibility';
 import { checkFederation } from './checkFederation';
 import { Backup, describeLoss } from './restoreLoss';
@@ -112,6 +114,13 @@ export function planRestore(
       followUp.length > 0,
     ),
     ...(followUp.length > 0 && { followUp }),
+    ...(hasBackupFailed(inputs, backup) && {
+      risks: [
+        createRisk('CopyFailedTest', {
+          sentence: `Backup ${id} failed its restore test, so it is damaged or lacks the data.`,
+        }),
+      ],
+    }),
     notChecked: [
       "Whether the backup's file is intact. The restore verifies that before it changes anything.",
     ],

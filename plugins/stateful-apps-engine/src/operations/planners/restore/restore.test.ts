@@ -70,6 +70,15 @@ describe('planRestore', () => {
     expect(plan!.loss!.sentence).toContain('cannot undo');
   });
 
+  it.each([
+    ['failed', [{ code: 'CopyFailedTest', isRequired: true }]],
+    ['not-tested', []],
+  ])('after a test that ended as %s, has the risks %j', (state, risks) => {
+    const restoreTests = { tests: [{ copy: 'b1', state }] };
+    const plan = planRestore({ ...healthy, restoreTests }, request, backup());
+    expect(plan!.risks ?? []).toMatchObject(risks);
+  });
+
   it('warns of a backup from after a data loss', () => {
     const empty = backup({}, { afterLossAt: '2026-11-22T09:00:00Z' });
     const plan = planRestore(healthy, request, empty);

@@ -80,7 +80,7 @@ function labelOf(backup: BackupView, all: BackupView[], t: Translate): string {
   return [
     formatTime(backup.createdAt),
     ...cautionsOf(backup, all, t),
-    backup.rehearsal?.state === 'failed' &&
+    backup.rehearsal?.code === 'Damaged' &&
       t('recoveryForm.backup.rehearsalFailed'),
     t(`backups.trigger.${backup.trigger}`),
     count !== undefined && t('recoveryForm.backup.keys', { count }),
