@@ -6,4 +6,12 @@
  *
  * @type {Array<{ step: string, removes: string[] }>}
  */
-export const BREAKS = [];
+export const BREAKS = [
+  {
+    step: 'read `protection.test` instead',
+    removes: [
+      'export plugin-common RestoreTrial .kind=copy',
+      'schema RestoreTrial .kind=copy',
+    ],
+  },
+];

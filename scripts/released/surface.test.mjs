@@ -7,7 +7,7 @@ import { root } from '../lib/paths.mjs';
 import { BREAKS } from './breaks.mjs';
 import { readSurface } from './readSurface.mjs';
 
-const RELEASE = { version: '0.10.0', commit: 'd79f7051' };
+const RELEASE = { version: '0.11.0', commit: 'fb898a0a' };
 const KINDS = [
   'export',
   'config',

@@ -25,6 +25,7 @@ const FORMATS = [
   { format: 5, tables: 21 },
   { format: 6, tables: 24 },
   { format: 7, tables: 25 },
+  { format: 8, tables: 25 },
 ];
 
 it.each(
@@ -48,7 +49,8 @@ it.each(
     const before = await dump();
     expect(before).toHaveLength(tables);
     await openDatabase(mockServices.database({ knex, migrations: {} }));
-    expect(await dump()).toEqual(before);
+    // An upgrade can add a row, such as the marker of its digest.
+    expect(await dump()).toEqual(before.map(it => expect.arrayContaining(it)));
   },
 );
 

@@ -12,7 +12,7 @@ import {
 
 jest.setTimeout(115_000);
 
-describe.each([2, 3, 4, 5, 6, 7])('a backend on format %d', format => {
+describe.each([2, 3, 4, 5, 6, 7, 8])('a backend on format %d', format => {
   let stage;
   let recording;
   let restart;

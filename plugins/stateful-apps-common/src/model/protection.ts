@@ -158,9 +158,8 @@ export interface RestoreTrial {
   /**
    * - `restore`: a restore of volumes or of a Consul backup finished. Putting back replaced volumes does not count.
    * - `rehearsal`: a Consul backup was restored in a scratch pod.
-   * - `copy`: no longer reported.
    */
-  kind: 'restore' | 'rehearsal' | 'copy';
+  kind: 'restore' | 'rehearsal';
   triedAt: string;
 }
 

@@ -256,8 +256,6 @@ it('shows a tried restore only to the app that it was tried for', () => {
   expect(shown(1, 'earlier')).toBeUndefined();
   expect(shown(1)).toBeDefined();
   expect(shown(200)).toBeUndefined();
-  const restoreTrial = { kind: 'copy', triedAt: ago(app, 1) };
-  expect(protection({ ...app, restoreTrial }).lastRestore).toBeUndefined();
 });
 
 it('says that the snapshots of etcd are restored by hand', () => {

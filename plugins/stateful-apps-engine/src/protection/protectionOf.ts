@@ -41,9 +41,7 @@ function lastRestoreOf({
   set,
   inputs,
 }: AssessContext): RestoreTrial | undefined {
-  // Earlier releases also recorded a copy whose pod only started.
-  if (!inputs.restoreTrial || inputs.restoreTrial.kind === 'copy')
-    return undefined;
+  if (!inputs.restoreTrial) return undefined;
   const { setUid, ...trial } = inputs.restoreTrial;
   const isOwn = setUid
     ? setUid === appUidOf(set)

@@ -121,14 +121,21 @@ describe.each(databases.eachSupportedId())('in %p', id => {
     });
   });
 
+  it('finds the restore that a stored copy had displaced', async () => {
+    await addRun(day(1), VOLUMES);
+    const copy = { ...REF, kind: 'copy', tried_at: day(2) };
+    await knex('restore_trials').insert(copy);
+    expect((await startBackend()).of(REF)?.kind).toBe('restore');
+  });
+
   it('agrees between backends, whichever writes last', async () => {
     const [one, other] = [await startBackend(), await startBackend()];
     const onChange = jest.fn();
     other.subscribe(onChange);
-    await one.record(REF, { kind: 'copy', triedAt: day(4) });
+    await one.record(REF, { kind: 'rehearsal', triedAt: day(4) });
     await other.record(REF, { kind: 'restore', triedAt: day(3) });
     await other.refresh();
-    expect(other.of(REF)?.kind).toBe('copy');
+    expect(other.of(REF)?.kind).toBe('rehearsal');
     await addRun(day(5), VOLUMES);
     await other.refresh();
     await other.refresh();

@@ -79,6 +79,8 @@ export class RestoreTrials {
     const { knex, clock } = this.options;
     const since = new Date(clock.now() - OVERLAP_MS).toISOString();
     try {
+      // Releases up to 0.11.0 also record a copy whose pod only started.
+      if (!this.#since) await knex(TABLE).where({ kind: 'copy' }).delete();
       for (const row of await knex<Row>(TABLE))
         this.#remember(appColumns(row), toTrial(row));
       const found = [

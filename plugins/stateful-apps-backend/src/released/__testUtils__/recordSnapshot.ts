@@ -1,4 +1,4 @@
-// Writes format-7.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-8.json. Runs on the released code: see ../__fixtures__/README.md.
 import { mockServices } from '@backstage/backend-test-utils';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
@@ -76,7 +76,7 @@ async function loseAMajority({ knex }: BackupDriver) {
   );
 }
 
-it('records a database of format 7 and its backup store', async () => {
+it('records a database of format 8 and its backup store', async () => {
   const stage = await BackupDriver.start({
     data: 'claim',
     entities: [OWNED_ENTITY],
@@ -131,7 +131,7 @@ it('records a database of format 7 and its backup store', async () => {
   await stage.backends[0].stop();
   expect(identifiersOf(stage)).toEqual(identifiers);
 
-  // The practice cluster has no expiring certificate and no recreated StatefulSet, so these rows belong to another app.
+  // The practice cluster has no recreated StatefulSet, so these rows belong to another app.
   const other = { cluster: 'practice', namespace: 'course', name: 'other' };
   const recreations = new Recreations(stage.knex);
   const recreation = await recreations.announce(id, {
@@ -139,20 +139,18 @@ it('records a database of format 7 and its backup store', async () => {
     ref: other,
   });
   await recreations.claim(other, recreation, 'second-uid');
-  await stage
-    .knex('certificate_notices')
-    .insert({ ...other, expires_at: '2027-01-15T00:00:00Z' });
 
   // Nor has it an open incident, a provider or VolumeSnapshots.
   const at = '2027-01-01T00:00:00.000Z';
-  const incident = { ...other, uid: 'second-uid', at, incident: at };
-  await stage
-    .knex('verdict_notices')
-    .insert({ ...incident, told: 'needs-person QuorumLost' });
-  const scope = `${other.cluster}/${other.namespace}/${other.name}:${at}`;
-  await stage
-    .knex('incident_recipients')
-    .insert({ scope, recipient: 'group:default/shop', at });
+  await stage.knex('alerts').insert({
+    ...{ kind: 'status', subject: 'practice second-uid', state: 'delivered' },
+    ...{
+      told: 'needs-person QuorumLost',
+      scope: `practice/course/other:${at}`,
+    },
+    ...{ recipients: '["group:default/shop"]', is_digest: false },
+    ...{ at, seen_at: at, version: '' },
+  });
   await loseAMajority(stage);
   await seeSnapshots(
     stage.knex,
@@ -183,7 +181,7 @@ it('records a database of format 7 and its backup store', async () => {
     downloads,
   };
   writeFileSync(
-    join(__dirname, '../__fixtures__/format-7.json'),
+    join(__dirname, '../__fixtures__/format-8.json'),
     `${JSON.stringify(recording)}\n`,
   );
   await stage.stop();
