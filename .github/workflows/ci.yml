@@ -44,10 +44,14 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends chromium chromium-headless-shell \
-            fonts-dejavu-core postgresql curl jq git-lfs age prometheus
+            fonts-dejavu-core postgresql curl jq git-lfs age prometheus \
+            mariadb-server-core mariadb-client-core busybox
           micromamba create -y -p /opt/conda --override-channels -c conda-forge \
-            seaweedfs kubernetes-client=1.34 kubernetes-server=1.34.3 etcd=3.4.16
-          for program in weed kubectl kube-apiserver kube-controller-manager etcd; do
+            seaweedfs kubernetes-client=1.34 kubernetes-server=1.34.3 etcd=3.4.16 \
+            redis-server mongodb
+          npm install --global --ignore-scripts --omit=optional mongosh@2.12.0
+          for program in weed kubectl kube-apiserver kube-controller-manager etcd etcdctl \
+            redis-server redis-cli mongod; do
             ln -s "/opt/conda/bin/$program" /usr/local/bin/
           done
       - uses: ./.github/actions/cache-yarn

@@ -111,7 +111,8 @@ become() {
 serve() {
   ready=$1
   shift
-  $as "$@" >"$log" 2>&1 </dev/null &
+  : >"$log"
+  $as "$@" >>"$log" 2>&1 </dev/null &
   pid=$!
   until $ready >/dev/null 2>&1; do
     kill -0 "$pid" 2>/dev/null || { reap; return; }
