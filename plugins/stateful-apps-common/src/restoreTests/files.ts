@@ -14,7 +14,7 @@ is_inside() {
   done
   return 1
 }
-each_file() { find "$root/" -name lost+found -prune -o -type f -exec "$@" {} + 2>>"$log"; }
+each_file() { find -H "$root" -name lost+found -prune -o -type f -exec "$@" {} + 2>>"$log"; }
 
 files=0 bytes=0 seen=
 for root; do

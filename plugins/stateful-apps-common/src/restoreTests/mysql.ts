@@ -9,7 +9,7 @@ PATH=$PATH:/usr/sbin:/usr/libexec:/opt/bitnami/mariadb/sbin:/opt/bitnami/mariadb
 program mysqld mariadbd; server=$found
 program mysql mariadb; client=$found
 
-holds_data() { any "$1/ibdata1" "$1/mysql.ibd" "$1/ib_logfile0" "$1/aria_log_control"; }
+holds_data() { any "$1/ibdata1" "$1/mysql.ibd" "$1/mysql/db.frm"; }
 locate "$@"
 require ./ibdata1
 [ ! -e ibdata2 ] || stop NotOpened 'The system tablespace has several files, whose sizes only the config has.'
@@ -47,14 +47,13 @@ answers() { [ -S "$scratch/s" ] && ask -e 'SELECT 1'; }
 serve answers "$server" "$@" || {
   status=$?
   if logged MY-011087; then
-    set -- "$@" --lower-case-table-names=1
+    serve answers "$server" "$@" --lower-case-table-names=1
   elif logged 'Found [0-9]+ prepared transactions'; then
-    # The binlog is elsewhere. This run only rolls those transactions back, and exits.
-    $as "$server" "$@" --tc-heuristic-recover=ROLLBACK >"$log" 2>&1 </dev/null
+    # The binlog is elsewhere. Some versions exit after they have rolled those transactions back.
+    serve answers "$server" "$@" --tc-heuristic-recover=ROLLBACK || serve answers "$server" "$@"
   else
     refused $status
-  fi
-  serve answers "$server" "$@" || refused $?
+  fi || refused $?
 }
 # Recovery reports what it has repaired, such as a torn page.
 : >"$log"
