@@ -7,7 +7,7 @@ import {
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { z } from 'zod';
-import { decodeCursor, encodeCursor } from '../apps/query';
+import { decodeCursor, encodeCursor } from '../lib/cursor';
 import { AppAccess } from '../auth/createAppAccess';
 import { appColumns } from '../lib/database/queries';
 import { RepairRow } from '../operations/journal/rows';

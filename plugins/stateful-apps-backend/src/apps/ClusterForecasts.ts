@@ -45,7 +45,7 @@ import { ClusterDirectory } from '../status/sources';
 import { ClusterStore, ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DrainCache } from './DrainCache';
 import { forecastDeletedApp } from './forecastDeletedApp';
-import { decodeCursor, encodeCursor } from './query';
+import { decodeCursor, encodeCursor } from '../lib/cursor';
 import { ClusterRequest } from './requests';
 
 /** The longest time between two turns of the event loop, apart from one app's forecast. */

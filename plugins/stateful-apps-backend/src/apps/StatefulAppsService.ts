@@ -53,7 +53,8 @@ import { AppEntities } from './AppEntities';
 import { AppLister } from './AppLister';
 import { ClusterForecasts } from './ClusterForecasts';
 import { findIncompleteClusters } from './entitySelection';
-import { decodeCursor, encodeCursor, visibleClusters } from './query';
+import { decodeCursor, encodeCursor } from '../lib/cursor';
+import { visibleClusters } from './query';
 import {
   ClusterRequest,
   ForecastRequest,

@@ -1,4 +1,3 @@
-import { InputError } from '@backstage/errors';
 import {
   AppListView,
   AppSummary,
@@ -15,33 +14,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
-import { storedText } from '../lib/schemas';
+import { decodeCursor, encodeCursor } from '../lib/cursor';
 import { AppRecord } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
 import { ClusterFilter, ListAppsRequest } from './requests';
-
-/** Encodes the position after which the next page starts. */
-export function encodeCursor(position: readonly unknown[]): string {
-  return Buffer.from(JSON.stringify(position)).toString('base64url');
-}
-
-/**
- * Reverses `encodeCursor`.
- *
- * @throws InputError
- */
-export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
-  try {
-    const text = Buffer.from(cursor, 'base64url').toString('utf8');
-    const position: unknown[] = JSON.parse(text);
-    storedText.parse(position.join());
-    return schema.parse(position);
-  } catch {
-    throw new InputError(
-      'The cursor is not valid for this list. Request the first page again, without a cursor.',
-    );
-  }
-}
 
 /** Number of rows by state, and of those that are filling up. */
 export function countStates(

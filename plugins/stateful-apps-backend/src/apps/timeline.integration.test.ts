@@ -5,7 +5,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
-import { encodeCursor } from './query';
+import { encodeCursor } from '../lib/cursor';
 
 const TIMELINE = '/apps/{cluster}/{namespace}/{name}/timeline';
 const PATH = '/apps/one/course/web';

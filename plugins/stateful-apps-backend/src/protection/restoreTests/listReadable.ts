@@ -6,7 +6,7 @@ import {
 import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
-import { decodeCursor, encodeCursor } from '../../apps/query';
+import { decodeCursor, encodeCursor } from '../../lib/cursor';
 import { AppOwners } from '../../auth/owners';
 import { AppStore } from '../../status/AppStore';
 import { RestoreTests } from './RestoreTests';
