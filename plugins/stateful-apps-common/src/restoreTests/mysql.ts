@@ -2,7 +2,7 @@ import { DATABASE_FUNCTIONS, readScript, scriptCommand } from './script';
 import { TestEngine } from './TestEngine';
 
 const SCRIPT = `
-damage='ERROR.*([Cc]orrupt|[Cc]hecksum mismatch|Tried to read|bytes should have been read|Tablespace is missing|Cannot read first page)'
+damage='ERROR.*([Cc]orrupt|[Cc]hecksum mismatch|Tried to read|outside the tablespace bounds|bytes should have been read|Tablespace is missing|Cannot read first page)'
 damage="$damage|^check: .*(Corrupt|Tablespace is missing|doesn't exist in engine|Incorrect (information|file format))"
 harmless='ERROR.*([Ee]ncrypt|[Kk]eyring|not currently loaded|page.size)|Unknown storage engine|^unclosed:'
 PATH=$PATH:/usr/sbin:/usr/libexec:/opt/bitnami/mariadb/sbin:/opt/bitnami/mariadb/bin:/opt/bitnami/mysql/bin
@@ -25,7 +25,7 @@ become ibdata1
 $as mkdir -p "$dir/#restore-test" 2>>"$log" || refused 1
 
 set -- --no-defaults --datadir="$dir" --socket="$scratch/s" --pid-file="$scratch/p" \\
-  --innodb-log-group-home-dir="$redo" --tmpdir="$dir/#restore-test" --skip-networking --skip-grant-tables --skip-slave-start \\
+  --innodb-log-group-home-dir="$redo" --tmpdir="$dir/#restore-test" --skip-networking --skip-grant-tables --loose-skip-slave-start \\
   --innodb-buffer-pool-size=32M --innodb-buffer-pool-load-at-startup=OFF --performance-schema=OFF \\
   --table-open-cache=200 --secure-file-priv="$dir/#restore-test" --myisam-recover-options=OFF --server-id=1
 [ "$($as id -u)" != 0 ] || set -- "$@" --user=root
@@ -52,6 +52,8 @@ serve answers "$server" "$@" || {
     # The binlog is elsewhere. Some versions exit after they have rolled those transactions back.
     serve answers "$server" "$@" --tc-heuristic-recover=ROLLBACK || serve answers "$server" "$@"
   else
+    # A table that the redo log misses may only be in a directory that the config names.
+    if logged MY-012179; then for it in */*.ibd; do [ ! -e "$it" ] || require "$it"; done; fi
     refused $status
   fi || refused $?
 }

@@ -54,6 +54,7 @@ fi
 
 cat >"$scratch/conf" <<'CONF'
 fsync = off
+huge_pages = off
 shared_buffers = 32MB
 max_prepared_transactions = 1000
 max_replication_slots = 100

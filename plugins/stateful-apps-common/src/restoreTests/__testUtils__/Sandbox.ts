@@ -72,7 +72,8 @@ export class Sandbox {
     private readonly engine: TestEngine,
     private readonly programs: Record<string, string | undefined> = {},
   ) {
-    jest.setTimeout(120_000 * COPIES);
+    // A busy machine can take minutes to start a server.
+    jest.setTimeout(300_000 * COPIES);
   }
 
   /** `describe`, which skips the tests if a program is missing. */
@@ -141,7 +142,7 @@ export class Sandbox {
       return it;
     };
     const until = async (it: typeof running, isDone: () => boolean) => {
-      const deadline = Date.now() + 90_000;
+      const deadline = Date.now() + 280_000;
       while (!isDone()) {
         if (it.child.exitCode !== null || Date.now() > deadline) {
           throw new Error(`${it.out}${it.errors}`.slice(-3000));
@@ -184,12 +185,15 @@ export class Sandbox {
     const [program, ...args] = this.engine.command({ data, scratch, result });
     const child = spawn(program, args, {
       env: { PATH: `${this.root}/bin:${tools}` },
-      ...{ cwd: '/', uid, gid: uid, stdio: ['ignore', 'pipe', 'pipe'] },
+      cwd: '/',
+      uid,
+      gid: uid,
+      stdio: ['ignore', 'pipe', 'pipe'],
     });
     let log = '';
-    child.stdout!.on('data', text => (log += text));
-    child.stderr!.on('data', text => (log += text));
-    const timer = setTimeout(() => killTree(child.pid!), 100_000);
+    child.stdout.on('data', text => (log += text));
+    child.stderr.on('data', text => (log += text));
+    const timer = setTimeout(() => killTree(child.pid!), 280_000);
     const [exitCode] = await once(child, 'close');
     clearTimeout(timer);
     const message = fs.readFileSync(result, 'utf8');
