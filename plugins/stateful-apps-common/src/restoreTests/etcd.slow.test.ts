@@ -40,7 +40,7 @@ box.describe('etcd (requires etcd)', () => {
   });
 
   it('passes copies of a member that was killed under writes', async () => {
-    await box.expectSound(dir, server(), 'revisions', 20);
+    expect(await box.missedCopies(dir, server(), 'revisions', 20)).toEqual([]);
   });
 
   it.each([

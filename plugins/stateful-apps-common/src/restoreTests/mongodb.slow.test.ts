@@ -47,13 +47,17 @@ box.describe('MongoDB (requires mongod and mongosh)', () => {
   });
 
   it('passes copies of a standalone with directoryPerDB that was killed under writes', async () => {
-    await box.expectSound(dir, server(LAYOUT), 'rows', 2000 + written);
+    expect(
+      await box.missedCopies(dir, server(LAYOUT), 'rows', 2000 + written),
+    ).toEqual([]);
   });
 
   it("passes copies of a replica set's member, with the writes in its oplog", async () => {
     const initiate = `if (!db.hello().setName && !db.getSiblingDB("local").system.replset.findOne())
       rs.initiate({ _id: "app", members: [{ _id: 0, host: process.env.RUN + "/m.sock" }] });`;
-    await box.expectSound(box.volume(), server(MEMBER, initiate), 'rows', 0);
+    expect(
+      await box.missedCopies(box.volume(), server(MEMBER, initiate), 'rows', 0),
+    ).toEqual([]);
   });
 
   it.each([

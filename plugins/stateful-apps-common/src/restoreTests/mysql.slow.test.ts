@@ -81,7 +81,9 @@ box.describe('MySQL or MariaDB (requires MariaDB)', () => {
   afterAll(() => source.close());
 
   it('passes copies of a replica with a binlog that was killed under writes, and dials no source', async () => {
-    await box.expectSound(dir, server(), 'rows', ROWS + written);
+    expect(
+      await box.missedCopies(dir, server(), 'rows', ROWS + written),
+    ).toEqual([]);
     expect(calls).toBe(0);
   });
 

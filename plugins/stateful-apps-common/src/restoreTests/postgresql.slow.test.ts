@@ -91,7 +91,9 @@ box.describe('PostgreSQL (requires PostgreSQL)', () => {
   afterAll(() => box.sh(dir, `ipcrm -m $(sed -n '7s/.* //p' postmaster.pid)`));
 
   it('passes copies of a server that was killed under writes', async () => {
-    await box.expectSound(dir, server(), 'rows', ROWS + written);
+    expect(
+      await box.missedCopies(dir, server(), 'rows', ROWS + written),
+    ).toEqual([]);
   });
 
   it('counts no table in a new database', async () => {

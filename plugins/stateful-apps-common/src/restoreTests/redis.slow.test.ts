@@ -41,13 +41,22 @@ box.describe('Redis or Valkey (requires Redis)', () => {
   });
 
   it('passes copies of an AOF whose server was killed under writes', async () => {
-    await box.expectSound(dirs.aof, server(AOF), 'keys', 1000 + written);
+    expect(
+      await box.missedCopies(dirs.aof, server(AOF), 'keys', 1000 + written),
+    ).toEqual([]);
   });
 
   it('passes copies of an RDB file whose server was killed while it saved', async () => {
     const saving = server(RDB, `${CLIENT} bgsave`);
     // An RDB file lacks the newest writes.
-    await box.expectSound(dirs.rdb, { ...saving, isLossy: true }, 'keys', 1000);
+    expect(
+      await box.missedCopies(
+        dirs.rdb,
+        { ...saving, isLossy: true },
+        'keys',
+        1000,
+      ),
+    ).toEqual([]);
   });
 
   it('counts no key in an empty database', async () => {

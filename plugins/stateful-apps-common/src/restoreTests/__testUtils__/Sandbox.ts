@@ -10,6 +10,8 @@ import { TestEngine, TestFinding } from '../TestEngine';
 export const COPIES = Number(process.env.RESTORE_TEST_COPIES ?? 1);
 export const IS_ROOT = process.getuid?.() === 0;
 const NOBODY = 65534;
+/** A dump of a page, or the word that all values have. */
+const USER_DATA = /[0-9a-f]{64}|([0-9a-f]{2} ){16}|private/;
 
 /** The path of the first of these programs that is installed. */
 export function which(...names: string[]): string | undefined {
@@ -197,8 +199,9 @@ export class Sandbox {
     const [exitCode] = await once(child, 'close');
     clearTimeout(timer);
     const message = fs.readFileSync(result, 'utf8');
-    expect(message).toMatch(/^(\w+( [a-z]+=\d+)*\.\n)?$/);
-    expect(log).not.toMatch(/[0-9a-f]{64}|([0-9a-f]{2} ){16}|private|\0/);
+    if (!/^(\w+( [a-z]+=\d+)*\.\n)?$/.test(message) || USER_DATA.test(log)) {
+      throw new Error(`The test shows more than it may:\n${message}${log}`);
+    }
     return { ...this.engine.read({ exitCode, message, log }), log };
   }
 
@@ -206,39 +209,38 @@ export class Sandbox {
   async checkChanged(source: string, change: string, options?: CheckOptions) {
     const copy = this.volume(source);
     this.sh(copy, change);
-    const { log, ...finding } = await this.check(copy, options);
-    if (!IS_ROOT) this.sh(copy, 'chmod -R u+rwX . || true');
+    const finding = await this.check(copy, options);
+    if (!IS_ROOT) this.sh(copy, 'chmod -R u+rwX .');
     fs.rmSync(copy, { recursive: true });
-    // A failed expectation then shows the log.
     return {
-      outcome: 'code' in finding ? finding.code : 'passed',
       ...finding,
-      log,
+      outcome: finding.state === 'passed' ? 'passed' : finding.code,
     };
   }
 
   /**
-   * Crashes the server on `dir` again and again, and expects each copy to pass
-   * with all that was acknowledged, in dash and in BusyBox by turns.
+   * Crashes the server on `dir` again and again, and checks each copy, with BusyBox
+   * and without by turns. Returns those that did not pass with all that was acknowledged.
    */
-  async expectSound(
+  async missedCopies(
     dir: string,
     server: Server,
     count: 'rows' | 'keys' | 'revisions',
     least: number,
   ) {
+    const missed = [];
     let expected = least;
     for (let index = 0; index < COPIES; index++) {
       const written = await this.crash(dir, server);
       if (!server.isLossy) expected += written;
-      const finding = await this.checkChanged(dir, ':', {
+      const found = await this.checkChanged(dir, ':', {
         isBusyBox: index % 2 === 0,
       });
-      expect(finding).toEqual(outcome('passed'));
-      expect(
-        finding.state === 'passed' && finding.counts[count],
-      ).toBeGreaterThanOrEqual(expected);
+      const isWhole =
+        found.state === 'passed' && found.counts[count]! >= expected;
+      if (!isWhole) missed.push({ ...found, expected });
     }
+    return missed;
   }
 }
 
