@@ -182,6 +182,11 @@ module.exports = {
       rules: { 'import/no-restricted-paths': 'off' },
     },
     {
+      // Backstage reads a package's config schema from one file.
+      files: ['plugins/*/config.d.ts'],
+      rules: { 'max-lines': 'off' },
+    },
+    {
       // A test file covers all of its subject, so it may be longer.
       files: ['**/*.test.{ts,tsx}'],
       // Nothing imports a test, so it cannot be in a cycle.
