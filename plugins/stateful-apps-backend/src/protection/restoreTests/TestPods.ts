@@ -26,6 +26,7 @@ import {
 import { Clock } from '../../lib/clock';
 import { ClusterStore, FleetWatcher } from '../../watch/types';
 import { TestSettings } from './settings';
+import { TestTable } from './TestTable';
 
 const LOG_LINES = 200;
 const LOG_LENGTH = 16_384;
@@ -49,6 +50,7 @@ export class TestPods {
   constructor(
     private readonly options: {
       testSettings: TestSettings;
+      testTable: Pick<TestTable, 'find'>;
       repairGateway: RepairGateway;
       gateway: Pick<Gateway, 'podLog'>;
       fleet: Pick<FleetWatcher, 'clusters'>;
@@ -147,7 +149,7 @@ export class TestPods {
     test: StoredTest,
     signal: AbortSignal,
   ): Promise<Progress | undefined> {
-    const { repairGateway: gateway, testSettings } = this.options;
+    const { repairGateway: gateway, testSettings, testTable } = this.options;
     const { ref } = inputs;
     const request = { snapshot: test.copy, ordinal: test.ordinal };
     const plan = planTest(inputs, request, { ...testSettings, ...test });
@@ -180,6 +182,10 @@ export class TestPods {
           'NotStarted',
           `The test's pod would get PriorityClass ${spec?.priorityClassName}, and could preempt other pods. Ask an administrator to set statefulApps.restoreTests.priorityClassName to a class with preemptionPolicy: Never.`,
         );
+      // Another backend replica can have run the whole test meanwhile, and given its slot away.
+      const { state, podUid: known } =
+        (await testTable.find(ref, test.id))?.test ?? {};
+      if (state !== 'running' || known) return undefined;
       const podUid = (await create(false)).metadata!.uid;
       return { podUid, ...(leavesVolumes && { leavesVolumes }) };
     } catch (error) {
