@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { BackendSettings, Side } from './backend/config';
 import { ClusterSize, SnapshotCounts } from './fakeApi/FakeCluster';
+import { TestCounts } from './fakeApi/TestPods';
 import { TrafficCounts } from './fakeApi/Traffic';
 import { Options } from './options';
 import { Child, startChild } from './processes/startChild';
@@ -154,9 +155,9 @@ export class Rig {
     return this.apiServer.call('reportPosition', [app, ordinal, position]);
   }
 
-  /** Gives every StatefulSet this schedule. */
-  setSchedules(schedule: string): Promise<void> {
-    return this.apiServer.call('setSchedules', schedule);
+  /** Annotates every StatefulSet other than Consul. */
+  annotate(annotations: Record<string, string>): Promise<void> {
+    return this.apiServer.call('annotate', annotations);
   }
 
   takeVeleroBackup(): Promise<void> {
@@ -165,6 +166,10 @@ export class Rig {
 
   snapshotCounts(): Promise<SnapshotCounts> {
     return this.apiServer.call('snapshotCounts');
+  }
+
+  testCounts(): Promise<TestCounts> {
+    return this.apiServer.call('testCounts');
   }
 
   setDelay(ms: number): Promise<void> {

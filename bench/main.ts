@@ -20,6 +20,7 @@ import { measureNodes } from './measures/nodes';
 import { measureOtherPods } from './measures/otherPods';
 import { measurePatroni } from './measures/patroni';
 import { measureQueries } from './measures/queries';
+import { measureScheduledApps } from './measures/restoreTests';
 import { measureSlowApiServer } from './measures/slowApiServer';
 import { measureSnapshots } from './measures/snapshots';
 import { measureVelero } from './measures/velero';
@@ -128,6 +129,11 @@ async function main(): Promise<number> {
   await run.measure('nodes', () => measureNodes(options));
   await run.measure('queries', () => measureQueries(options));
   await run.measure('snapshots', () => measureSnapshots(options));
+  if (run.includes('idle', 'restore-tests')) {
+    await run.step('scheduled apps', () =>
+      measureScheduledApps(options, run.includes('restore-tests')),
+    );
+  }
   await run.measure('velero', () => measureVelero(options));
   await run.measure('namespace', () => measureOneNamespace(options));
   await run.measure('scale', async () =>

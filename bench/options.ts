@@ -14,6 +14,8 @@ const MEASURES = [
   'nodes',
   'queries',
   'snapshots',
+  'idle',
+  'restore-tests',
   'velero',
   'namespace',
   'scale',

@@ -17,6 +17,8 @@ import { signInModule } from './signIn';
 
 /** The plugin's database writes, except those of the trends and of Backstage's own tables. */
 let writes = 0;
+/** All of the plugin's database queries. */
+let queries = 0;
 
 const writeCounter = createBackendModule({
   pluginId: 'stateful-apps',
@@ -26,6 +28,7 @@ const writeCounter = createBackendModule({
       deps: { database: coreServices.database },
       async init({ database }) {
         (await database.getClient()).on('query', ({ sql }: { sql: string }) => {
+          queries += 1;
           if (
             /^(insert|update|delete)/.test(sql) &&
             !/trend_hours|backstage_/.test(sql)
@@ -79,6 +82,7 @@ const inspector = new Session();
 
 handleCalls({
   start,
+  databaseQueries: () => queries,
   databaseWrites: () => writes,
   cpuSeconds: () => {
     const { user, system } = process.cpuUsage();

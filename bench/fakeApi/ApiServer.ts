@@ -32,7 +32,7 @@ const CONSUL_HEADERS = {
 /** For resources without objects, such as the Kubernetes plugin's Jobs. */
 const EMPTY = new ObjectTable('', 'v1');
 
-/** The read side of a Kubernetes API server: get, list, watch and `pods/proxy`. It creates only VolumeSnapshots. */
+/** The read side of a Kubernetes API server: get, list, watch and `pods/proxy`. It writes only VolumeSnapshots and the pods of restore tests. */
 export class ApiServer {
   private readonly server = createServer(
     { keepAliveTimeout: IDLE_CONNECTION_MS },
@@ -65,19 +65,31 @@ export class ApiServer {
     response.setHeader('Content-Type', 'application/json');
     const url = new URL(request.url ?? '/', 'http://localhost');
     if (PROXY_PATH.test(url.pathname)) this.proxy(url, response);
-    else if (request.method === 'POST' && url.pathname.endsWith('snapshots'))
-      void this.createSnapshot(request, response);
+    else if (
+      request.method === 'POST' &&
+      /(pods|snapshots)$/.test(url.pathname)
+    )
+      void this.create(url, response);
+    else if (request.method === 'DELETE') this.delete(url, response);
     else this.read(url, response);
   }
 
-  private async createSnapshot(
-    request: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<void> {
+  private async create(url: URL, response: ServerResponse): Promise<void> {
     this.traffic.countObjectRequest();
-    const created = this.cluster.createSnapshot(await json(request));
+    const object = await json(response.req);
+    const created = url.pathname.endsWith('/pods')
+      ? this.cluster.testPods.create(object, url.searchParams.has('dryRun'))
+      : this.cluster.createSnapshot(object);
     if (created) send(response, 201, created);
     else sendFailure(response, 409, 'AlreadyExists', 'already exists');
+  }
+
+  private delete({ pathname }: URL, response: ServerResponse): void {
+    this.traffic.countObjectRequest();
+    const [, , namespace, resource, name] = pathname.match(RESOURCE_PATH) ?? [];
+    const deleted = this.cluster.testPods.delete(`${namespace}/${name}`);
+    if (deleted) send(response, 200, deleted);
+    else sendAbsent(response, resource, name);
   }
 
   private proxy(url: URL, response: ServerResponse): void {
@@ -115,7 +127,7 @@ export class ApiServer {
     if (name) {
       const object = table.get(`${namespace ?? ''}/${name}`);
       if (object) send(response, 200, object);
-      else sendFailure(response, 404, 'NotFound', `"${name}" not found`);
+      else sendAbsent(response, resource, name);
       return;
     }
     if (query.get('watch')) {
@@ -193,14 +205,24 @@ function selectorOf(
     labels(object.metadata.labels ?? {});
 }
 
+/** Without the details, a client cannot tell it from a proxy's 404. */
+function sendAbsent(response: ServerResponse, kind: string, name: string) {
+  sendFailure(response, 404, 'NotFound', `"${name}" not found`, { kind, name });
+}
+
 function sendFailure(
   response: ServerResponse,
   code: number,
   reason: string,
   message: string,
+  details?: object,
 ): void {
   const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure' };
-  send(response, code, JSON.stringify({ ...status, message, reason, code }));
+  send(
+    response,
+    code,
+    JSON.stringify({ ...status, message, reason, details, code }),
+  );
 }
 
 function send(

@@ -10,6 +10,7 @@ import {
   withSnapshots,
 } from './snapshots';
 import { Copy, Template } from './Template';
+import { TestPods } from './TestPods';
 import {
   VELERO_KINDS,
   veleroBackup,
@@ -52,6 +53,7 @@ export function namespaceOf(app: number): string {
 /** A cluster of copies of the recorded app. */
 export class FakeCluster {
   readonly tables = new Map<string, ObjectTable>();
+  readonly testPods: TestPods;
   private readonly recorded: Recorded = JSON.parse(
     readFileSync(RECORDED_FILE, 'utf8'),
   );
@@ -97,6 +99,11 @@ export class FakeCluster {
     if (snapshotsPerApp !== undefined) {
       generic = withSnapshots(generic, snapshotsPerApp);
       this.add({ volumesnapshotclasses: [SNAPSHOT_CLASS] }, copies.slice(0, 1));
+      this.tables
+        .get('storageclasses')!
+        .update('/standard', ++this.version, it => {
+          it.provisioner = SNAPSHOT_CLASS.driver;
+        });
       this.tables.set(
         'volumesnapshots',
         new ObjectTable('VolumeSnapshot', SNAPSHOT_API),
@@ -113,6 +120,10 @@ export class FakeCluster {
         deployment: `web-${index}`,
       })),
       ({ id }) => id - apps < length * SHARE_WITH_EVENTS,
+    );
+    this.testPods = new TestPods(
+      this.tables.get('pods')!,
+      () => ++this.version,
     );
     if (veleroBackups) this.addVelero(veleroBackups);
   }
@@ -173,13 +184,12 @@ export class FakeCluster {
   }
 
   /** Annotates the apps other than Consul. */
-  setSchedules(schedule: string): void {
+  annotate(annotations: Record<string, string>): void {
     for (let app = this.consulApps; app < this.apps; app++) {
       this.tables
         .get('statefulsets')!
         .update(`${namespaceOf(app)}/database`, ++this.version, set => {
-          set.metadata.annotations['stateful-apps.io/backup-schedule'] =
-            schedule;
+          Object.assign(set.metadata.annotations, annotations);
         });
     }
   }

@@ -82,6 +82,13 @@ export class ObjectTable {
     this.publish('ADDED', entry, object, resourceVersion);
   }
 
+  /** Only for an object that `create` has appended. */
+  delete(key: string, resourceVersion: number): void {
+    const index = this.entries.findLastIndex(each => each.key === key);
+    const [entry] = this.entries.splice(index, 1);
+    this.publish('DELETED', entry, JSON.parse(entry.json()), resourceVersion);
+  }
+
   private publish(
     type: string,
     entry: Entry,

@@ -17,9 +17,11 @@ handleCalls({
   setReady: (args: [number, number, boolean]) => cluster.setReady(...args),
   reportPosition: (args: [number, number, number]) =>
     cluster.reportPosition(...args),
-  setSchedules: (schedule: string) => cluster.setSchedules(schedule),
+  annotate: (annotations: Record<string, string>) =>
+    cluster.annotate(annotations),
   takeVeleroBackup: () => cluster.takeVeleroBackup(),
   snapshotCounts: () => cluster.snapshotCounts,
+  testCounts: () => cluster.testPods.counts,
   setDelay: (ms: number) => {
     server.delayMs = ms;
   },

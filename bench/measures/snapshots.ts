@@ -20,7 +20,11 @@ const DELAY_MS = 20;
 const ALL_TAKEN_MS = 20 * 60_000;
 const BACKUP_KEY = randomBytes(32).toString('base64');
 
-function configWith(enabled: boolean): JsonObject {
+/** The config of a backend that may change the apps, with these further settings. */
+export function configWith(
+  settings: JsonObject,
+  repair: JsonObject = {},
+): JsonObject {
   const cluster = {
     name: CLUSTER,
     namespaces: ['app-*'],
@@ -29,8 +33,13 @@ function configWith(enabled: boolean): JsonObject {
   return {
     permission: { enabled: true },
     statefulApps: {
-      repair: { enabled: true, backupKey: BACKUP_KEY, clusters: [cluster] },
-      snapshots: { enabled },
+      repair: {
+        enabled: true,
+        backupKey: BACKUP_KEY,
+        clusters: [cluster],
+        ...repair,
+      },
+      ...settings,
     },
   };
 }
@@ -58,16 +67,13 @@ function withLiveBackend<T>(
     return work(backend);
   };
   return rig.withBackend('plugin', run, {
-    config: configWith(enabled),
+    config: configWith({ snapshots: { enabled } }),
     replicaOf,
   });
 }
 
-/** The requests of the start and one window, and then the list's median time and the heap. */
-async function observe(rig: Rig, backend: Backend) {
-  await sleep(rig.options.windowSeconds * 1000);
-  const requests = (await rig.counts()).objectRequests;
-  const heap = await settledHeap(backend);
+/** The median time of the fleet's list. */
+export async function listMs(rig: Rig, backend: Backend): Promise<number> {
   const times: number[] = [];
   while (times.length < REQUESTS) {
     const start = performance.now();
@@ -75,7 +81,27 @@ async function observe(rig: Rig, backend: Backend) {
     times.push(performance.now() - start);
   }
   times.sort((a, b) => a - b);
-  return { requests, heap, listMs: percentile(times, 0.5) };
+  return percentile(times, 0.5);
+}
+
+/** The requests of the start and one window, and then the list's median time and the heap. */
+async function observe(rig: Rig, backend: Backend) {
+  await sleep(rig.options.windowSeconds * 1000);
+  const requests = (await rig.counts()).objectRequests;
+  const heap = await settledHeap(backend);
+  return { requests, heap, listMs: await listMs(rig, backend) };
+}
+
+/** Gives all apps a schedule, and waits until every PVC has a snapshot. */
+export async function allTaken(rig: Rig): Promise<void> {
+  const claims = rig.size.apps * CLAIMS_PER_APP;
+  await rig.annotate({ 'stateful-apps.io/backup-schedule': '0 3 * * *' });
+  const checkTaken = async () => {
+    const taken = (await rig.snapshotCounts()).claims;
+    if (taken < claims)
+      throw new Error(`Only ${taken} of ${claims} PVCs have a snapshot.`);
+  };
+  await untilReady(ALL_TAKEN_MS, checkTaken, 500);
 }
 
 /** All apps get their schedule at once, while both backends watch them. */
@@ -85,13 +111,7 @@ async function takeAll(rig: Rig): Promise<Result[]> {
   await rig.setDelay(DELAY_MS);
   await rig.resetCounts();
   const start = performance.now();
-  await rig.setSchedules('0 3 * * *');
-  const checkTaken = async () => {
-    const taken = (await rig.snapshotCounts()).claims;
-    if (taken < claims)
-      throw new Error(`Only ${taken} of ${claims} PVCs have a snapshot.`);
-  };
-  await untilReady(ALL_TAKEN_MS, checkTaken, 500);
+  await allTaken(rig);
   const seconds = (performance.now() - start) / 1000;
   // A duplicate could come at a later tick of either scheduler.
   await sleep(rig.options.windowSeconds * 1000);
