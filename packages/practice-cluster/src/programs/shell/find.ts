@@ -3,10 +3,13 @@ import { FileError } from '../FileError';
 import { finish } from '../finish';
 import { resolvePath } from '../resolvePath';
 
-/** `find DIRECTORY [-name NAME -prune -o] -type f [-exec COMMAND... {} +]` */
+/** `find [-H] DIRECTORY [-name NAME -prune -o] -type f [-exec COMMAND... {} +]` */
 export const find: Command = context => {
   const { files, workingDirectory } = context;
-  const [, root = '.', ...words] = context.argv;
+  // There are no symbolic links for -H to follow.
+  const [root = '.', ...words] = context.argv.slice(
+    context.argv[1] === '-H' ? 2 : 1,
+  );
   const prunes = /^-name \S+ -prune -o /.test(words.join(' '));
   const pruned = prunes ? words.splice(0, 4)[1] : undefined;
   if (!/^-type f( -exec .+ \{\} \+)?$/s.test(words.join(' '))) {

@@ -108,7 +108,7 @@ touch d; ls -A`,
     ],
     ['command -v cat; command -v psql || echo no', '/bin/cat\nno\n'],
     [
-      'mkdir -p /tmp/t/a /tmp/t/b; echo x > /tmp/t/a/f; touch /tmp/t/b/g; find /tmp/t/ -type f; find /tmp/t -name b -prune -o -type f -exec cat {} +',
+      'mkdir -p /tmp/t/a /tmp/t/b; echo x > /tmp/t/a/f; touch /tmp/t/b/g; find /tmp/t/ -type f; find -H /tmp/t -name b -prune -o -type f -exec cat {} +',
       '/tmp/t/a/f\n/tmp/t/b/g\nx\n',
     ],
     ['[ -s /tmp/t/a/f ] && [ ! -s /tmp/t/b/g ] && sed -n 2,5p /tmp/l', '2\n'],
