@@ -118,7 +118,12 @@ export class SimulatedApp {
       uid,
       volumeName,
       creationTimestamp: isoTime(this.clock),
-      ...(isRestored && { hasDataSource: true }),
+      ...(isRestored && {
+        hasDataSource: true,
+        filledFrom: this.snapshots.findLast(
+          it => it.claim === name && it.isReady,
+        )?.name,
+      }),
     });
   }
 
