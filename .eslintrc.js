@@ -50,9 +50,9 @@ const ALLOWED_IMPORTS = {
 /** The folders of a package's src/ or of a folder below it, lowest first. A folder may not import a later one. */
 const LAYERS = {
   common: `model lib members input backups kubernetes fleet views create setup
-    operations api entities`,
-  engine: `probe logs status protection backups forecast operations recommendations create
-    setup notifications history deletedApps apps actions`,
+    operations restoreTests api entities`,
+  engine: `probe logs status protection backups forecast operations restoreTests
+    recommendations create setup notifications history deletedApps apps actions`,
   'engine/operations': 'facts steps judge planners plan run status',
   'engine/operations/judge': 'prechecks risks dryRuns',
   'engine/operations/planners': `shared pods peers volumes snapshots settings
@@ -180,6 +180,11 @@ module.exports = {
         '**/setupTests.ts',
       ],
       rules: { 'import/no-restricted-paths': 'off' },
+    },
+    {
+      // Backstage reads a package's config schema from one file.
+      files: ['plugins/*/config.d.ts'],
+      rules: { 'max-lines': 'off' },
     },
     {
       // A test file covers all of its subject, so it may be longer.

@@ -15,6 +15,8 @@ const MEASURES = [
   'queries',
   'year',
   'snapshots',
+  'idle',
+  'restore-tests',
   'velero',
   'namespace',
   'scale',

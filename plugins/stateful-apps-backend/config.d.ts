@@ -172,9 +172,9 @@ export interface Config {
               string | HumanDuration | { cron: string } | { trigger: 'manual' };
           };
 
-      /** Trial restores of each app's newest backup into a scratch pod. */
+      /** Consul's exceptions from `statefulApps.restoreTests`. */
       rehearsal?: {
-        /** In the format of `schedule`. Requires `unattended`. Default: `off`. */
+        /** When each Consul's newest backup is tested, in the format of `schedule`. Requires `unattended`. Default: as `statefulApps.restoreTests` says. */
         schedule?:
           | string
           | false
@@ -188,7 +188,7 @@ export interface Config {
                 | { trigger: 'manual' };
             };
 
-        /** Allows scheduled rehearsals to use the repair credential without a user's approval. Default: `false`. */
+        /** Allows unattended tests of a Consul with ACLs or client certificates, whose scratch pod has neither. Default: `false`. */
         unattended?: boolean;
       };
 
@@ -268,6 +268,18 @@ export interface Config {
         /** Keeps the newest set of each of this many weeks. Default: `0`. */
         weekly?: number;
       };
+    };
+
+    /** Restores each scheduled app's newest copy into a scratch pod, and reads it. */
+    restoreTests?: {
+      /** Allows tests without a user's approval in the namespaces of `repair.clusters`, with its credential. Default: `false`. */
+      unattended?: boolean;
+      /** For apps without the annotation `stateful-apps.io/restore-test-schedule`: an interval, a cron expression in UTC, or `off`. Default: `7d`. */
+      schedule?: string;
+      /** Unattended tests skip a replica whose volumes are larger. Default: `200`. */
+      maxGiB?: number;
+      /** The PriorityClass of the scratch pods. It should have `preemptionPolicy: Never`. Default: none. */
+      priorityClassName?: string;
     };
 
     /** What the state Protected promises. */

@@ -259,6 +259,8 @@ export * from './operations/progress';
 /** @internal */
 export * from './operations/recoveryGuide';
 /** @internal */
+export * from './operations/scheduleAnnotation';
+/** @internal */
 export * from './operations/statements';
 /** @internal */
 export * from './operations/templates';
@@ -266,6 +268,10 @@ export * from './operations/templates';
 export * from './operations/undoOf';
 /** @internal */
 export * from './remains';
+/** @internal */
+export * from './restoreTests/engines';
+/** @internal */
+export * from './restoreTests/TestEngine';
 /** @internal */
 export * from './setup/grantFix';
 /** @internal */

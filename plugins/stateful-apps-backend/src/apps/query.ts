@@ -1,4 +1,3 @@
-import { InputError } from '@backstage/errors';
 import {
   AppListView,
   AppSummary,
@@ -10,36 +9,15 @@ import {
   appSortValue,
   hasNoRecentBackup,
   isDataAtRisk,
+  isUnproven,
+  restoreTestStateOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
-import { storedText } from '../lib/schemas';
+import { decodeCursor, encodeCursor } from '../lib/cursor';
 import { AppRecord } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
 import { ClusterFilter, ListAppsRequest } from './requests';
-
-/** Encodes the position after which the next page starts. */
-export function encodeCursor(position: readonly unknown[]): string {
-  return Buffer.from(JSON.stringify(position)).toString('base64url');
-}
-
-/**
- * Reverses `encodeCursor`.
- *
- * @throws InputError
- */
-export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
-  try {
-    const text = Buffer.from(cursor, 'base64url').toString('utf8');
-    const position: unknown[] = JSON.parse(text);
-    storedText.parse(position.join());
-    return schema.parse(position);
-  } catch {
-    throw new InputError(
-      'The cursor is not valid for this list. Request the first page again, without a cursor.',
-    );
-  }
-}
 
 /** Number of rows by state, and of those that are filling up. */
 export function countStates(
@@ -49,6 +27,23 @@ export function countStates(
   for (const { state } of rows) counts[state] += 1;
   const filling = rows.filter(it => it.isFilling).length;
   return { counts, ...(filling > 0 && { filling }) };
+}
+
+/** Number of rows with data, by the state of their restore tests. */
+export function countRestoreTests(
+  rows: AppSummary[],
+): Pick<AppListView, 'restoreTests'> {
+  const states = rows.flatMap(it => restoreTestStateOf(it.protection) ?? []);
+  if (states.length === 0) return {};
+  const counts = {
+    failed: 0,
+    never: 0,
+    'not-tested': 0,
+    readable: 0,
+    passed: 0,
+  };
+  for (const state of states) counts[state] += 1;
+  return { restoreTests: counts };
 }
 
 /** Applies the query's filters on the app itself, except the state filter. */
@@ -92,6 +87,7 @@ export function matchesQuery(
   return (
     text.toLowerCase().includes(search) ||
     hasObjectNamed(view, search) ||
+    summary.protection?.state === search ||
     (view.adviceReasons ?? []).some(it => it.toLowerCase() === search)
   );
 }
@@ -102,6 +98,9 @@ function matchesRisks(
   nowMs: number,
 ): boolean {
   if (!isOneOf(summary.protection?.state, query.protection)) return false;
+  if (!isOneOf(restoreTestStateOf(summary.protection), query.restoreTest))
+    return false;
+  if (query.unproven && !isUnproven(summary)) return false;
   if (query.singleCopy && !summary.hasSingleCopy) return false;
   if (query.unknownCopies && !summary.hasUnknownCopies) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;

@@ -28,8 +28,9 @@ paths:
         - name: search
           in: query
           allowReserved: true
-          description: Text to find in the name, namespace, cluster or status message, or
-            the name of a pod, PVC or PersistentVolume. Case-insensitive.
+          description: Text to find in the name, namespace, cluster or status message, the
+            name of a pod, PVC or PersistentVolume, or a protection state.
+            Case-insensitive.
           schema:
             type: string
             maxLength: 100
@@ -89,6 +90,24 @@ paths:
             maxItems: 50
             items:
               $ref: "#/components/schemas/ProtectionState"
+        - name: restoreTest
+          in: query
+          allowReserved: true
+          description: Only apps whose restore tests have one of these states. An app with
+            data and no `protection.test` counts as `never`.
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              $ref: "#/components/schemas/RestoreTestState"
+        - name: unproven
+          in: query
+          allowReserved: true
+          description: If true, only apps with data that are not `protected`, or whose
+            restore test is neither `passed` nor `readable`.
+          schema:
+            type: boolean
+            default: false
         - name: singleCopy
           in: query
           allowReserved: true
@@ -648,6 +667,12 @@ paths:
           schema:
             type: string
             maxLength: 253
+        - name: scheduleOf
+          in: query
+          allowReserved: true
+          description: "For set-schedule: restore-tests. Default: the backups or snapshots."
+          schema:
+            type: string
       responses:
         "200":
           description: The prechecks and, if all pass, the steps
@@ -1180,8 +1205,8 @@ paths:
     post:
       operationId: RehearseBackup
       summary: Restores a backup into a scratch pod, as a test
-      description: For users only. Requires stateful-apps.backup.rehearse, and repairs
-        enabled for the namespace. The list of backups shows the result.
+      description: Requires stateful-apps.backup.rehearse, and repairs enabled for the
+        namespace. The list of backups shows the result.
       responses:
         "202":
           description: The rehearsal
@@ -1198,6 +1223,167 @@ paths:
         "404":
           $ref: "#/components/responses/Error"
         "409":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: ListAppRestoreTests
+      summary: An app's restore tests, newest first
+      description: Requires stateful-apps.app.read.
+      parameters:
+        - $ref: "#/components/parameters/testsSince"
+        - $ref: "#/components/parameters/testsLimit"
+        - $ref: "#/components/parameters/testsCursor"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTestList"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+    post:
+      operationId: StartRestoreTest
+      summary: Restores a copy into a scratch pod, and reads its data
+      description: Requires stateful-apps.backup.rehearse, and repairs enabled for the
+        namespace. For Consul, it starts a rehearsal, and `snapshot` is a
+        backup's ID.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreTestRequest"
+      responses:
+        "202":
+          description: The running test
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTest"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/testId"
+    get:
+      operationId: GetRestoreTest
+      summary: One restore test
+      description: Requires stateful-apps.app.read.
+      responses:
+        "200":
+          description: The test
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTest"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}/log:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/testId"
+    get:
+      operationId: GetRestoreTestLog
+      summary: The last lines that a test's pod wrote
+      description: Requires stateful-apps.diagnostics.read.
+      responses:
+        "200":
+          description: The log
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTestLog"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/restore-tests/{id}/accept:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/testId"
+    post:
+      operationId: AcceptRestoreTest
+      summary: Accepts that the data which a failed test misses is gone
+      description: For users only, and not through another plugin. Requires
+        stateful-apps.backup.restore and enabled repairs. Later tests no longer
+        compare with the earlier data.
+      responses:
+        "200":
+          description: The test
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTest"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+  /restore-tests:
+    get:
+      operationId: ListRestoreTests
+      summary: The restore tests of all apps, newest first
+      description: Covers the apps on which the caller has stateful-apps.app.read.
+        Tests are kept for 400 days.
+      parameters:
+        - $ref: "#/components/parameters/testsSince"
+        - $ref: "#/components/parameters/testsLimit"
+        - $ref: "#/components/parameters/testsCursor"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoreTestList"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
           $ref: "#/components/responses/Error"
   /forecast:
     post:
@@ -1790,6 +1976,37 @@ components:
       schema:
         type: string
         pattern: ^[\w-]{1,64}$
+    testId:
+      name: id
+      in: path
+      required: true
+      schema:
+        type: string
+        pattern: ^[\w-]{1,64}$
+    testsSince:
+      name: since
+      in: query
+      allowReserved: true
+      description: Omits the tests that started before this date or timestamp.
+      schema:
+        type: string
+        maxLength: 40
+    testsLimit:
+      name: limit
+      in: query
+      allowReserved: true
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 500
+        default: 100
+    testsCursor:
+      name: cursor
+      in: query
+      allowReserved: true
+      schema:
+        type: string
+        maxLength: 400
     previous:
       name: previous
       in: query
@@ -1967,6 +2184,20 @@ components:
         - unknown
         - protected
         - no-data
+    RestoreTestState:
+      description: |-
+        - `failed`: a test failed, and no newer copy has passed.
+        - `never`: a replica's present data was never tested.
+        - `not-tested`: the last test had no result.
+        - `readable`: the files were read, but no database opened them.
+        - `passed`: the app's engine read all data.
+      type: string
+      enum:
+        - failed
+        - never
+        - not-tested
+        - readable
+        - passed
     AdviceReason:
       description: The code of a recommendation, stable across versions.
       type: string
@@ -2039,6 +2270,29 @@ components:
           description: How many of the healthy apps are filling up. Absent if none is.
           type: integer
           minimum: 1
+        restoreTests:
+          description: Number of apps with data by the state of their restore tests, with
+            the same filters as `counts`. An app without `protection.test`
+            counts as `never`. Absent if no app has data.
+          type: object
+          properties:
+            failed:
+              $ref: "#/components/schemas/Count"
+            never:
+              $ref: "#/components/schemas/Count"
+            not-tested:
+              $ref: "#/components/schemas/Count"
+            readable:
+              $ref: "#/components/schemas/Count"
+            passed:
+              $ref: "#/components/schemas/Count"
+          required:
+            - failed
+            - never
+            - not-tested
+            - readable
+            - passed
+          additionalProperties: false
         clusters:
           type: array
           items:
@@ -2265,6 +2519,9 @@ components:
         lastRestore:
           description: Absent if no restore was ever tried.
           $ref: "#/components/schemas/RestoreTrial"
+        test:
+          description: Absent if the app has no data, or no copy that this plugin can test.
+          $ref: "#/components/schemas/RestoreTestStatus"
         survives:
           description: For each loss, the worst answer of any PVC. Absent if no PVC has a
             current copy.
@@ -2328,6 +2585,10 @@ components:
 
         - `NoData`: no volume holds data.
 
+        - `TestFailed`: a restore test failed, and no newer copy has passed.
+
+        - `TestRefused`: the driver has twice refused to restore a snapshot.
+
         - `Covered`: current copies cover all data, and survive every loss that
         they must.
 
@@ -2361,6 +2622,8 @@ components:
         - DataLost
         - DataUnconfirmed
         - NoData
+        - TestFailed
+        - TestRefused
         - Covered
         - ScheduleFailing
         - ToolFailing
@@ -2412,8 +2675,7 @@ components:
 
             - `rehearsal`: a Consul backup was restored in a scratch pod.
 
-            - `copy`: a pod started with a copy of a snapshot. The app did not
-            open its files.
+            - `copy`: no longer reported.
           type: string
           enum:
             - restore
@@ -2424,6 +2686,176 @@ components:
       required:
         - kind
         - triedAt
+      additionalProperties: false
+    RestoreTestStatus:
+      description: The restore tests of an app, which is only as tested as its least
+        tested replica.
+      type: object
+      properties:
+        state:
+          $ref: "#/components/schemas/RestoreTestState"
+        reason:
+          description: In English sentences.
+          type: string
+        testedAt:
+          description: When the test that gives the state finished.
+          $ref: "#/components/schemas/Instant"
+        last:
+          description: That test. Only in an app's view.
+          $ref: "#/components/schemas/RestoreTest"
+        isRepeated:
+          description: "Set if the test before `last` had the same result: on another
+            copy, or for a cause that may pass. Only in an app's view."
+          type: boolean
+        running:
+          description: Only in an app's view.
+          $ref: "#/components/schemas/RestoreTest"
+        schedule:
+          description: The schedule of unattended tests, as it is written. Absent if none
+            runs. Only in an app's view.
+          type: string
+        nextAt:
+          description: When the next unattended test is due. Only in an app's view.
+          $ref: "#/components/schemas/Instant"
+        skipped:
+          description: Why no unattended test runs, and the fix. Only in an app's view.
+          type: string
+        isAcceptable:
+          description: Set if `last` failed because the data is gone, which an owner can
+            accept.
+          type: boolean
+      required:
+        - state
+        - reason
+      additionalProperties: false
+    RestoreTest:
+      description: One restore of a copy into a scratch pod. For Consul, that is a
+        rehearsal.
+      type: object
+      properties:
+        id:
+          type: string
+        state:
+          description: "`failed` means that the copy is damaged or lacks the data. Every
+            other problem is `not-tested`."
+          type: string
+          enum:
+            - running
+            - passed
+            - failed
+            - not-tested
+        code:
+          $ref: "#/components/schemas/RestoreTestCode"
+        reason:
+          description: What was proven, or the cause and the fix, in English sentences. It
+            names no table, key or file.
+          type: string
+        engine:
+          $ref: "#/components/schemas/RestoreTestEngine"
+        trigger:
+          description: "`retest` follows a failed test, with a new copy."
+          type: string
+          enum:
+            - schedule
+            - manual
+            - retest
+        copy:
+          description: The set, the VolumeSnapshot or the Consul backup.
+          type: string
+        ordinal:
+          description: The replica whose volumes were read. Absent for Consul.
+          $ref: "#/components/schemas/Count"
+        takenAt:
+          description: When the copy was taken.
+          $ref: "#/components/schemas/Instant"
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        finishedAt:
+          $ref: "#/components/schemas/Instant"
+        usableSeconds:
+          description: From the start until the engine had opened the data.
+          $ref: "#/components/schemas/Count"
+        counts:
+          $ref: "#/components/schemas/RestoreTestCounts"
+        startedBy:
+          description: Who started a manual test.
+          type: string
+        acceptedBy:
+          description: Who accepted that the data is gone.
+          type: string
+      required:
+        - id
+        - state
+        - reason
+        - engine
+        - trigger
+        - copy
+        - startedAt
+      additionalProperties: false
+    RestoreTestCode:
+      description: >-
+        Why a test did not simply pass.
+
+
+        - Passed, with a note: `Shrunk` if less than half is left since the last
+        pass.
+
+        - Failed: `Damaged`, `NoFiles`, or `Emptied` if all tables or files are
+        gone since the last pass.
+
+        - Not tested, from the pod: `NoProgram`, `OutOfMemory`, `NoAccess`,
+        `NotOpened` if the engine refused without a sign of damage, and
+        `NoResult`.
+
+        - Not tested, from the cluster: `SnapshotRefused` by the driver,
+        `NotStarted`, `NotAllowed`, `TimedOut`, and `GaveWay` to an operation, a
+        set or a drain.
+      type: string
+      enum:
+        - Shrunk
+        - Damaged
+        - NoFiles
+        - Emptied
+        - NoProgram
+        - OutOfMemory
+        - NoAccess
+        - NotOpened
+        - NoResult
+        - SnapshotRefused
+        - NotStarted
+        - NotAllowed
+        - TimedOut
+        - GaveWay
+    RestoreTestEngine:
+      description: What reads a copy. `files` only reads the bytes, and opens no database.
+      type: string
+      enum:
+        - postgresql
+        - mysql
+        - redis
+        - mongodb
+        - etcd
+        - consul
+        - files
+    RestoreTestCounts:
+      description: What a test has read. MongoDB's collections count as tables, and
+        its documents as rows.
+      type: object
+      properties:
+        tables:
+          $ref: "#/components/schemas/Count"
+        rows:
+          $ref: "#/components/schemas/Count"
+        keys:
+          $ref: "#/components/schemas/Count"
+        files:
+          $ref: "#/components/schemas/Count"
+        bytes:
+          $ref: "#/components/schemas/Count"
+        revisions:
+          description: etcd's revisions and internal keys. A compaction lowers it, so it
+            is never compared.
+          $ref: "#/components/schemas/Count"
       additionalProperties: false
     SurvivalAnswer:
       description: Whether a current copy survives a loss.
@@ -3588,8 +4020,8 @@ components:
           required:
             - repair
           additionalProperties: false
-        - description: Sets the schedule of a Consul's backups, or of another app's
-            snapshots.
+        - description: Sets the schedule of a Consul's backups, of another app's
+            snapshots, or of restore tests.
           type: object
           properties:
             repair:
@@ -3598,6 +4030,9 @@ components:
             schedule:
               type: string
               maxLength: 200
+            scheduleOf:
+              type: string
+              const: restore-tests
           required:
             - repair
             - schedule
@@ -4763,6 +5198,12 @@ components:
         isSuperseded:
           description: Set if it has data that a later restore has replaced.
           type: boolean
+        test:
+          description: The result of its last restore test.
+          type: string
+          enum:
+            - passed
+            - failed
       required:
         - name
         - claim
@@ -5831,6 +6272,7 @@ components:
         - GossipKeyUnverified
         - LowMemory
         - ConsulDowngrade
+        - CopyFailedTest
         - PartialRestore
         - RestoredFilesChanged
         - DisruptionBudgetExceeded
@@ -6990,6 +7432,13 @@ components:
         error:
           description: Why it failed.
           type: string
+        code:
+          description: Set if it failed. Only `Damaged` is the backup's fault; with any
+            other code, the backup is not tested.
+          $ref: "#/components/schemas/RestoreTestCode"
+        isRetest:
+          description: Set if it follows a rehearsal that found damage, with a new backup.
+          type: boolean
       required:
         - id
         - backupId
@@ -7081,6 +7530,59 @@ components:
       required:
         - key
         - change
+      additionalProperties: false
+    RestoreTestList:
+      description: Tests, newest first.
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/RestoreTestRecord"
+        nextCursor:
+          description: Pass it as `cursor` to get the next page.
+          type: string
+      required:
+        - items
+      additionalProperties: false
+    RestoreTestRecord:
+      description: A test, with its app.
+      type: object
+      properties:
+        cluster:
+          type: string
+        namespace:
+          type: string
+        name:
+          type: string
+        test:
+          $ref: "#/components/schemas/RestoreTest"
+      required:
+        - cluster
+        - namespace
+        - name
+        - test
+      additionalProperties: false
+    RestoreTestRequest:
+      description: Starts a test.
+      type: object
+      properties:
+        snapshot:
+          description: "A set or a VolumeSnapshot. Default: the newest one with the app's
+            data."
+          type: string
+        ordinal:
+          description: "Default: the least tested replica."
+          $ref: "#/components/schemas/Count"
+      additionalProperties: false
+    RestoreTestLog:
+      description: The last lines of a test's pod. They can name tables, keys and files.
+      type: object
+      properties:
+        log:
+          type: string
+      required:
+        - log
       additionalProperties: false
     ClusterForecastRequest:
       description: Body of `POST /forecast`.

@@ -243,6 +243,55 @@ export interface paths {
         };
         post: operations["RehearseBackup"];
     };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["ListAppRestoreTests"];
+        post: operations["StartRestoreTest"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests/{id}": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        get: operations["GetRestoreTest"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests/{id}/log": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        get: operations["GetRestoreTestLog"];
+    };
+    "/apps/{cluster}/{namespace}/{name}/restore-tests/{id}/accept": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        post: operations["AcceptRestoreTest"];
+    };
+    "/restore-tests": {
+        parameters: {
+        };
+        get: operations["ListRestoreTests"];
+    };
     "/forecast": {
         parameters: {
         };
@@ -404,6 +453,7 @@ export interface components {
         RaftMark: Record<string, unknown>;
         PlannedBackup: Record<string, unknown>;
         ProtectionState: "failing" | "unprotected" | "local" | "unknown" | "protected" | "no-data";
+        RestoreTestState: "failed" | "never" | "not-tested" | "readable" | "passed";
         AdviceReason: "ManagedBySource" | "VolumeLost" | "ClaimLeftBehind" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "AgentTokenLost" | "NoBackup" | "SingleCopy" | "FewCopies" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AppListView: {
             items: components["schemas"]["AppSummary"][];
@@ -415,6 +465,13 @@ export interface components {
                 "needs-person": components["schemas"]["Count"];
             };
             filling?: number;
+            restoreTests?: {
+                failed: components["schemas"]["Count"];
+                never: components["schemas"]["Count"];
+                "not-tested": components["schemas"]["Count"];
+                readable: components["schemas"]["Count"];
+                passed: components["schemas"]["Count"];
+            };
             clusters: components["schemas"]["ClusterStatusView"][];
             nextCursor?: string;
             revision: components["schemas"]["Count"];
@@ -467,6 +524,7 @@ export interface components {
             newestAt?: components["schemas"]["Instant"];
             schedule?: components["schemas"]["ProtectionSchedule"];
             lastRestore?: components["schemas"]["RestoreTrial"];
+            test?: components["schemas"]["RestoreTestStatus"];
             survives?: {
                 pvc: components["schemas"]["SurvivalAnswer"];
                 node: components["schemas"]["SurvivalAnswer"];
@@ -480,7 +538,7 @@ export interface components {
             isPending?: boolean;
             isSchedulable?: boolean;
         };
-        ProtectionCode: "DataLost" | "DataUnconfirmed" | "NoData" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
+        ProtectionCode: "DataLost" | "DataUnconfirmed" | "NoData" | "TestFailed" | "TestRefused" | "Covered" | "ScheduleFailing" | "ToolFailing" | "CopyInDoubt" | "LocationUnknown" | "ToolUnknown" | "CopyUnusable" | "LocalOnly" | "Unreadable" | "RunPending" | "ToolDeclared" | "ToolIdle" | "NotSchedulable" | "NotScheduled";
         ProtectionSchedule: {
             text: string;
             intervalSeconds: components["schemas"]["Count"];
@@ -491,6 +549,45 @@ export interface components {
         RestoreTrial: {
             kind: "restore" | "rehearsal" | "copy";
             triedAt: components["schemas"]["Instant"];
+        };
+        RestoreTestStatus: {
+            state: components["schemas"]["RestoreTestState"];
+            reason: string;
+            testedAt?: components["schemas"]["Instant"];
+            last?: components["schemas"]["RestoreTest"];
+            isRepeated?: boolean;
+            running?: components["schemas"]["RestoreTest"];
+            schedule?: string;
+            nextAt?: components["schemas"]["Instant"];
+            skipped?: string;
+            isAcceptable?: boolean;
+        };
+        RestoreTest: {
+            id: string;
+            state: "running" | "passed" | "failed" | "not-tested";
+            code?: components["schemas"]["RestoreTestCode"];
+            reason: string;
+            engine: components["schemas"]["RestoreTestEngine"];
+            trigger: "schedule" | "manual" | "retest";
+            copy: string;
+            ordinal?: components["schemas"]["Count"];
+            takenAt?: components["schemas"]["Instant"];
+            startedAt: components["schemas"]["Instant"];
+            finishedAt?: components["schemas"]["Instant"];
+            usableSeconds?: components["schemas"]["Count"];
+            counts?: components["schemas"]["RestoreTestCounts"];
+            startedBy?: string;
+            acceptedBy?: string;
+        };
+        RestoreTestCode: "Shrunk" | "Damaged" | "NoFiles" | "Emptied" | "NoProgram" | "OutOfMemory" | "NoAccess" | "NotOpened" | "NoResult" | "SnapshotRefused" | "NotStarted" | "NotAllowed" | "TimedOut" | "GaveWay";
+        RestoreTestEngine: "postgresql" | "mysql" | "redis" | "mongodb" | "etcd" | "consul" | "files";
+        RestoreTestCounts: {
+            tables?: components["schemas"]["Count"];
+            rows?: components["schemas"]["Count"];
+            keys?: components["schemas"]["Count"];
+            files?: components["schemas"]["Count"];
+            bytes?: components["schemas"]["Count"];
+            revisions?: components["schemas"]["Count"];
         };
         SurvivalAnswer: "yes" | "no" | "unknown";
         ProtectedVolume: {
@@ -776,6 +873,7 @@ export interface components {
         } | {
             repair: "set-schedule";
             schedule: string;
+            scheduleOf?: "restore-tests";
         } | {
             repair: "form-cluster";
         } | {
@@ -1081,6 +1179,7 @@ export interface components {
             isImported?: boolean;
             isAfterLoss?: boolean;
             isSuperseded?: boolean;
+            test?: "passed" | "failed";
         };
         SnapshotCopyView: {
             pod: string;
@@ -1320,7 +1419,7 @@ export interface components {
             isRequired?: boolean;
             rejections?: string[];
         };
-        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "EmptyStart" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
+        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "EmptyStart" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "CopyFailedTest" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "SurvivorStopped" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "NodeBeingRemoved" | "HostDataGivenUp" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed" | "DataUnavailable";
         RepairWait: {
             until: string;
             sentence: string;
@@ -1593,6 +1692,8 @@ export interface components {
             counts?: components["schemas"]["SnapshotCounts"];
             note?: string;
             error?: string;
+            code?: components["schemas"]["RestoreTestCode"];
+            isRetest?: boolean;
         };
         BackupDiff: {
             backupId: string;
@@ -1619,6 +1720,23 @@ export interface components {
                 live?: string;
                 isTruncated?: boolean;
             };
+        };
+        RestoreTestList: {
+            items: components["schemas"]["RestoreTestRecord"][];
+            nextCursor?: string;
+        };
+        RestoreTestRecord: {
+            cluster: string;
+            namespace: string;
+            name: string;
+            test: components["schemas"]["RestoreTest"];
+        };
+        RestoreTestRequest: {
+            snapshot?: string;
+            ordinal?: components["schemas"]["Count"];
+        };
+        RestoreTestLog: {
+            log: string;
         };
         ClusterForecastRequest: {
             cluster: string;
@@ -2167,6 +2285,10 @@ export interface components {
         name: string;
         repairId: string;
         backupId: string;
+        testId: string;
+        testsSince: string;
+        testsLimit: number;
+        testsCursor: string;
         previous: "true" | "false";
         dryRun: "true" | "false";
         after: number;
@@ -2195,6 +2317,8 @@ export interface operations {
                 mine?: boolean;
                 node?: string[];
                 protection?: components["schemas"]["ProtectionState"][];
+                restoreTest?: components["schemas"]["RestoreTestState"][];
+                unproven?: boolean;
                 singleCopy?: boolean;
                 unknownCopies?: boolean;
                 recommendation?: components["schemas"]["AdviceReason"][];
@@ -2472,6 +2596,7 @@ export interface operations {
                 name?: string;
                 snapshot?: string;
                 claim?: string;
+                scheduleOf?: string;
             };
             path: {
                 cluster: components["parameters"]["cluster"];
@@ -2928,6 +3053,159 @@ export interface operations {
             403: components["responses"]["Error"];
             404: components["responses"]["Error"];
             409: components["responses"]["Error"];
+        };
+    };
+    ListAppRestoreTests: {
+        parameters: {
+            query?: {
+                since?: components["parameters"]["testsSince"];
+                limit?: components["parameters"]["testsLimit"];
+                cursor?: components["parameters"]["testsCursor"];
+            };
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTestList, components["schemas"]["RestoreTestList"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    StartRestoreTest: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.RestoreTestRequest, components["schemas"]["RestoreTestRequest"]>;
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTest, components["schemas"]["RestoreTest"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetRestoreTest: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTest, components["schemas"]["RestoreTest"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    GetRestoreTestLog: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTestLog, components["schemas"]["RestoreTestLog"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+        };
+    };
+    AcceptRestoreTest: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+                id: components["parameters"]["testId"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTest, components["schemas"]["RestoreTest"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            409: components["responses"]["Error"];
+        };
+    };
+    ListRestoreTests: {
+        parameters: {
+            query?: {
+                since?: components["parameters"]["testsSince"];
+                limit?: components["parameters"]["testsLimit"];
+                cursor?: components["parameters"]["testsCursor"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RestoreTestList, components["schemas"]["RestoreTestList"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
         };
     };
     GetClusterForecast: {

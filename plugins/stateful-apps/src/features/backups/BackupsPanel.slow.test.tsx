@@ -195,18 +195,32 @@ describe('BackupsPanel', () => {
 
   it('shows a rehearsal apart from the verification', async () => {
     show();
-    expect(await rowOf('old')).toHaveTextContent('VerifiedNot rehearsed');
-    await press('Rehearse', 'old');
+    expect(await rowOf('old')).toHaveTextContent('VerifiedNot tested');
+    await press('Test', 'old');
     await screen.findByText('Running');
     const note = 'The pod waits for a node.';
     Object.assign(backups.view.items[1].rehearsal, { note });
     await screen.findByText(note);
     Object.assign(backups.view.items[1].rehearsal, {
       state: 'failed',
+      code: 'Damaged',
       error: 'Two tokens are missing.',
     });
-    await screen.findByText('The rehearsal failed: Two tokens are missing.');
+    await screen.findByText('The restore test failed: Two tokens are missing.');
     expect(await rowOf('old')).toHaveTextContent('VerifiedFailed');
+  });
+
+  it('does not blame the backup for a pod that did not start', async () => {
+    show();
+    await press('Test', 'old');
+    await screen.findByText('Running');
+    Object.assign(backups.view.items[1].rehearsal, {
+      state: 'failed',
+      code: 'NotStarted',
+      error: 'No quota.',
+    });
+    await screen.findByText('The backup was not tested: No quota.');
+    expect(await rowOf('old')).toHaveTextContent('VerifiedNot tested');
   });
 
   it('does not call a refused rehearsal failed', async () => {
@@ -220,9 +234,9 @@ describe('BackupsPanel', () => {
       ),
     );
     show();
-    await press('Rehearse', 'old');
+    await press('Test', 'old');
     expect(
-      await screen.findByText(/^The rehearsal could not be started: /),
+      await screen.findByText(/^The restore test could not be started: /),
     ).toBeVisible();
   });
 
@@ -241,7 +255,9 @@ describe('BackupsPanel', () => {
       `Not available: Back up now, Download, Restore. ${why}`,
     );
     expect(
-      screen.queryByText(/^(Back up now|Download|Restore.*|Compare.*)$/),
+      screen.queryByText(
+        /^(Back up now|Download|Restore(?! test).*|Compare.*)$/,
+      ),
     ).toBeNull();
   });
 

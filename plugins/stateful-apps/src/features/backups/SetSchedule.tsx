@@ -14,6 +14,8 @@ export function SetSchedule(props: {
   isChange?: boolean;
   /** The schedule that applies now. */
   present?: string;
+  /** If given, the dialog also has the schedule of restore tests. */
+  tests?: { schedule?: string };
 }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
@@ -29,6 +31,7 @@ export function SetSchedule(props: {
           <ScheduleDialog
             app={props.app}
             present={props.present}
+            tests={props.tests}
             onClose={() => setOpen(false)}
           />
         )}
