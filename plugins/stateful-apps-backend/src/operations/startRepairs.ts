@@ -101,7 +101,7 @@ export function startRepairs(
     repairer,
     recoveryChecks,
     operations: new RunningOperations(parts),
-    memories: repairs.memories,
+    memories: [...repairs.memories, options.trials],
     startUnattended(shutdown: AbortSignal) {
       void recoveryChecks.runUnattended(shutdown);
       void expireCopies(options, shutdown);

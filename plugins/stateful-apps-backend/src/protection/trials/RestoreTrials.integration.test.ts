@@ -128,6 +128,19 @@ describe.each(databases.eachSupportedId())('in %p', id => {
     expect((await startBackend()).of(REF)?.kind).toBe('restore');
   });
 
+  it('prunes only the old trials of forgotten apps', async () => {
+    const trials = await startBackend();
+    await knex('known_apps').insert({ ...REF, uid: 'uid', record: '{}' });
+    for (const [name, date] of Object.entries({ db: 1, gone: 1, recent: 4 }))
+      await trials.record(
+        { ...REF, name },
+        { kind: 'restore', triedAt: day(date) },
+      );
+    await trials.prune(day(3));
+    const names = await knex('restore_trials').orderBy('name').pluck('name');
+    expect(names).toEqual(['db', 'recent']);
+  });
+
   it('agrees between backends, whichever writes last', async () => {
     const [one, other] = [await startBackend(), await startBackend()];
     const onChange = jest.fn();

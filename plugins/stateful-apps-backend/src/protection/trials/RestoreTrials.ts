@@ -18,6 +18,7 @@ import { OutageLog } from '../../lib/database/OutageLog';
 import { appColumns } from '../../lib/database/queries';
 
 const TABLE = 'restore_trials';
+const APP = ['cluster', 'namespace', 'name'];
 const POLL_MS = 10_000;
 /** The clocks of replicas differ, and a rehearsal's last heartbeat can be long before its end. */
 const OVERLAP_MS = 3_600_000;
@@ -68,7 +69,7 @@ export class RestoreTrials {
     await this.options
       .knex<Row>(TABLE)
       .insert({ ...appColumns(ref), set_uid: setUid, kind, tried_at: triedAt })
-      .onConflict(['cluster', 'namespace', 'name'])
+      .onConflict(APP)
       .merge()
       .where(`${TABLE}.tried_at`, '<', triedAt);
     this.#remember(ref, trial);
@@ -102,6 +103,20 @@ export class RestoreTrials {
       if (signal.aborted) return;
       await this.refresh();
     }
+  }
+
+  /** Deletes the old trials of forgotten apps, and the old rehearsals of deleted backups. */
+  async prune(before: string): Promise<void> {
+    const { knex } = this.options;
+    await knex(TABLE)
+      .where('tried_at', '<', before)
+      .whereNotIn(APP, knex('known_apps').select(APP))
+      .delete();
+    await knex('backup_rehearsals')
+      .where('heartbeat_at', '<', before)
+      .whereNull('pod')
+      .whereNotIn('backup_id', knex('backups').select('id'))
+      .delete();
   }
 
   #isNews(ref: AppRef, { triedAt }: Trial): boolean {
