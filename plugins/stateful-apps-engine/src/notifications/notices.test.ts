@@ -173,6 +173,14 @@ it('announces a certificate in its last 30 days, and its renewal', () => {
   expect(at(365, 'told')).toMatch(/is renewed$/);
 });
 
+it("ends a certificate's alert once healthy servers have none", () => {
+  const titleAt = (state: HealthState) =>
+    certificateAlert({ view: view(state), now: ago(0) } as any, 'told')?.notice
+      ?.title;
+  expect(titleAt('unknown')).toBeUndefined();
+  expect(titleAt('healthy')).toMatch(/no longer reported$/);
+});
+
 describe('an app with a member health provider', () => {
   const alarm = { severity: 'critical', message: 'It is full.' } as const;
 

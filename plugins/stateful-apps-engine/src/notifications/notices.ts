@@ -3,6 +3,7 @@ import {
   formatAppName,
   HealthState,
   isWorse,
+  MINUTE_MS,
   RENEWAL_MS,
 } from '../common';
 import { describePodsOnly } from '../status/checked';
@@ -144,6 +145,17 @@ export const lossAlert: AlertRule = ({ view, delayMs }, told) => {
 export const certificateAlert: AlertRule = ({ view, now }, told) => {
   const { ref, set, certificateExpiresAt: expiresAt } = view;
   const leftMs = Date.parse(expiresAt ?? '') - Date.parse(now);
+  const { state, checked } = view.verdict;
+  if (told && !expiresAt && state === 'healthy' && checked !== 'pods')
+    return {
+      // After a restart, the certificate has not been read yet.
+      delayMs: 15 * MINUTE_MS,
+      notice: {
+        title: `The certificate of ${formatAppName(ref)} is no longer reported`,
+        description: 'The servers are healthy, and present no certificate.',
+        severity: 'low',
+      },
+    };
   // After expiry, the app's status notifies the owners.
   if (!expiresAt || leftMs <= 0) return undefined;
   const subject = `The certificate of ${formatAppName(ref)}`;
