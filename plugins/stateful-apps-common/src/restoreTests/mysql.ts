@@ -73,7 +73,14 @@ FROM (
     AND NOT (table_schema = 'mysql' AND table_name IN ('general_log', 'slow_log'))
 ) AS t;
 SQL
-ask <"$scratch/sql" >"$out" 2>"$scratch/error"
+ask <"$scratch/sql" >"$out" 2>"$scratch/error" &
+reader=$!
+# MySQL can log a damaged page, and then never answer.
+while kill -0 $reader 2>/dev/null; do
+  ! logged "$damage" || refused 1
+  sleep 1
+done
+wait $reader
 status=$?
 
 tables=0 rows=0 unclosed= bad= tab=$(printf '\\t')
