@@ -114,7 +114,7 @@ export const fleetMessages = {
     },
     answer: { yes: 'Yes', no: 'No', unknown: 'Unknown' },
     basis: { stated: 'stated', assumed: 'assumed' },
-    statedBy: 'stated by {{name}}',
+    statedBy: 'Stated by {{name}}, and not observed.',
   },
   canLoseUnknown: 'unknown',
   canLoseNone: '–',

@@ -12,14 +12,13 @@ export const restoreTestsMessages = {
   copyAge: 'the copy was {{age}} old',
   usable: 'usable after {{age}}',
   noDatabase: 'no database opened them',
-  running: 'A test is running for',
   next: 'The next test is due {{time}}.',
   start: 'Test now',
   startCopy: 'Test',
   startCopyLabel: 'Test a restore of {{name}}',
   startFailed: 'The test could not be started: {{message}}',
   accept: {
-    show: 'The data is meant to be gone',
+    show: 'Accept the result',
     warning:
       'Accept only if the data was deleted on purpose. Later tests no longer compare with the earlier data.',
     now: 'Accept that the data is gone',

@@ -26,7 +26,9 @@ const REASONS: Partial<Record<RestoreTestCode, (engine: string) => string>> = {
   NoAccess: () =>
     "The app's user cannot read all of the copy. Its log has details.",
   NotOpened: it =>
-    `${it} did not open the copy, but reported no damage. It may require a module, a key or a setting of the app. Its log has details.`,
+    it === TEST_ENGINES.files.name
+      ? 'The files could not be read, but nothing shows damage. The log has details.'
+      : `${it} did not open the copy, but reported no damage. It may require a module, a key or a setting of the app. Its log has details.`,
   NoResult: () => 'The pod ended without a result. Its log may show why.',
 };
 

@@ -56,7 +56,9 @@ function describeFailure(
     failed.reason,
     scope,
     describeLastPass(context, replica.passed),
-    ...(isAcceptable(failed) ? ['If that is intended, accept it.'] : []),
+    ...(isAcceptable(failed)
+      ? ['If you deleted the data on purpose, accept the result.']
+      : []),
   ].join(' ');
 }
 

@@ -1,10 +1,10 @@
 import { useApi } from '@backstage/core-plugin-api';
 import Box from '@material-ui/core/Box';
-import Button from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
 import { AppView, OpenLoss } from '@stateful-apps/backstage-plugin-common';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
+import { Button } from '../../components/Button';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';

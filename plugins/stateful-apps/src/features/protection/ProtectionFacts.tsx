@@ -23,6 +23,7 @@ const useStyles = makeStyles(
       '& dt': { display: 'inline', color: toneColor('quiet', theme) },
       '& dd': { display: 'inline', margin: 0 },
     },
+    when: { whiteSpace: 'nowrap' },
     cell: { color: toneColor('quiet', theme) },
   }),
   { name: 'StatefulAppsProtectionFacts' },
@@ -126,15 +127,18 @@ export function ShortProtectionFacts(props: {
           )}
         </div>
       )}
-      {test && (
-        <div title={visibleText(test.reason)}>
+      {(test || newestAt) && (
+        <div title={test && visibleText(test.reason)}>
           <TestState
             isLabeled
-            result={test.state}
+            result={test?.state ?? 'never'}
             isOutdated={props.isOutdated}
           />
-          {test.state !== 'never' && test.testedAt && (
-            <> {ago(test.testedAt, t)}</>
+          {test?.testedAt && (
+            <>
+              {' '}
+              <span className={classes.when}>({ago(test.testedAt, t)})</span>
+            </>
           )}
         </div>
       )}

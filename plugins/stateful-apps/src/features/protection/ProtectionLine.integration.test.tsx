@@ -34,7 +34,7 @@ it('offers no first schedule in the fleet while a scheduled set is awaited', asy
     <ProtectionLine isCell app={app} protection={protection} />,
   );
   expect(container).toHaveTextContent(
-    /Interval: 90 min · Next: in \d minRestore test: Files readable 3 h ago/,
+    /Interval: 90 min · Next: in \d minRestore test: Files readable \(3 h ago\)/,
   );
   expect(screen.getByRole('button')).not.toHaveTextContent('Set a schedule');
 });
@@ -50,6 +50,21 @@ it('shows in the fleet why an app is unprotected, and no button that cannot work
   expect(screen.getByText('StorageClass a.b has no snapshots.')).toBeVisible();
   expect(screen.queryByRole('button')).toBeNull();
 });
+
+it.each([true, false])(
+  "shows another tool's copy as never tested (cell: %s)",
+  async isCell => {
+    const protection = {
+      state: 'protected',
+      reason: '',
+      newestAt: inMinutes(-5),
+    };
+    await renderInTestApp(
+      <ProtectionLine isCell={isCell} app={app} protection={protection} />,
+    );
+    expect(screen.getByText('Restore test: Never tested')).toBeVisible();
+  },
+);
 
 it("lists a failing tool, and shows a restore's warning before its steps", async () => {
   const protection = {

@@ -17,6 +17,7 @@ import { GuideLinks } from '../manual/GuideLinks';
 import { ProtectionFacts, ShortProtectionFacts } from './ProtectionFacts';
 import { SurvivalTable } from './SurvivalTable';
 import { TestLine } from './TestLine';
+import { TestState } from './TestState';
 import { ToolRestores } from './ToolRestores';
 
 /** The states that the filter Not protected selects. */
@@ -88,6 +89,9 @@ function Details(props: {
           said={reason}
           isOutdated={isOutdated}
         />
+      )}
+      {!test && protection.newestAt && state !== 'no-data' && (
+        <TestState isLabeled result="never" className={classes.tool} />
       )}
       {volumes && <SurvivalTable volumes={volumes} />}
     </>

@@ -7,7 +7,7 @@ it('answers each loss of each PVC, with the basis of the answer', async () => {
     name: 'data-db-0',
     pvc: { answer: 'yes' },
     node: { answer: 'no', basis: 'assumed' },
-    namespace: { answer: 'yes', basis: 'stated' },
+    namespace: { answer: 'yes', basis: 'stated', statedBy: 'CronJob a' },
     cluster: { answer: 'unknown' },
   };
   await renderInTestApp(<SurvivalTable volumes={[volume]} />);
@@ -27,4 +27,5 @@ it('answers each loss of each PVC, with the basis of the answer', async () => {
     'Yes (stated)',
     'Unknown',
   ]);
+  expect(screen.getByText(/^Stated by CronJob a,/)).toBeVisible();
 });

@@ -19,7 +19,7 @@ const TONES: Record<SurvivalAnswer, Tone> = {
 
 const useStyles = makeStyles(
   theme => ({
-    root: { flexBasis: '100%', minWidth: 0 },
+    root: { flexBasis: '100%', minWidth: 0, marginTop: theme.spacing(0.5) },
     table: {
       borderCollapse: 'collapse',
       fontSize: '0.8125rem',
@@ -38,6 +38,7 @@ const useStyles = makeStyles(
       '& tbody th': { fontWeight: 400, overflowWrap: 'anywhere' },
     },
     detail: { color: toneColor('quiet', theme) },
+    note: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
     // The reason above names the source too.
     source: { [theme.breakpoints.down('xs')]: { display: 'none' } },
   }),
@@ -54,12 +55,11 @@ function Cell({ answer, basis, statedBy, source, takenAt }: SurvivingCopy) {
         {t(`fleet.protection.answer.${answer}`)}
       </strong>{' '}
       {basis && (
-        <span className={classes.detail}>
-          (
-          {statedBy
-            ? t('fleet.protection.statedBy', { name: visibleText(statedBy) })
-            : t(`fleet.protection.basis.${basis}`)}
-          )
+        <span
+          className={classes.detail}
+          title={statedBy && visibleText(statedBy)}
+        >
+          ({t(`fleet.protection.basis.${basis}`)})
         </span>
       )}
       {takenAt && (
@@ -76,6 +76,10 @@ function Cell({ answer, basis, statedBy, source, takenAt }: SurvivingCopy) {
 export function SurvivalTable({ volumes }: { volumes: ProtectedVolume[] }) {
   const classes = useStyles();
   const t = useText();
+  // In each cell, these long names would push the table out of the page.
+  const staters = new Set(
+    volumes.flatMap(it => LOSS_KINDS.flatMap(loss => it[loss].statedBy ?? [])),
+  );
   return (
     <div className={classes.root}>
       <table className={classes.table}>
@@ -101,6 +105,13 @@ export function SurvivalTable({ volumes }: { volumes: ProtectedVolume[] }) {
           ))}
         </tbody>
       </table>
+      {staters.size > 0 && (
+        <div className={classes.note}>
+          {t('fleet.protection.statedBy', {
+            name: visibleText([...staters].join(', ')),
+          })}
+        </div>
+      )}
     </div>
   );
 }

@@ -90,7 +90,7 @@ it("shows a pass's note, a running test, and why none is scheduled", async () =>
     running: { startedAt: ago(2.1) },
     skipped: 'Too large.',
   });
-  expect(line).toHaveTextContent(/running for 2 min\..*Why\.Too large\./);
+  expect(line).toHaveTextContent(/Running for 2 min.*Why\.Too large\./);
   expect(screen.getByRole('button', { name: 'Test now' })).toBeDisabled();
 });
 
@@ -104,7 +104,7 @@ it('lists the results with their logs, and accepts in two steps', async () => {
   expect(second).toHaveTextContent('Files readable');
   fireEvent.click(screen.getAllByText('Show the log')[0]);
   await screen.findByText('<i>x</i>');
-  fireEvent.click(screen.getByText('The data is meant to be gone'));
+  fireEvent.click(screen.getByText('Accept the result'));
   await expectNoViolations(line);
   fireEvent.click(screen.getByText('Accept that the data is gone'));
   await waitFor(() => expect(posted).toEqual(['restore-tests/b/accept']));

@@ -13,7 +13,7 @@ import { useState } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { errorMessage } from '../../api/errors';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
-import { Age } from '../../components/Age';
+import { HeldFor } from '../../components/Age';
 import { Button } from '../../components/Button';
 import { Collapsible } from '../../components/Collapsible';
 import { TextButton } from '../../components/TextButton';
@@ -41,6 +41,7 @@ const useStyles = makeStyles(
     quiet: { color: toneColor('quiet', theme) },
     results: {
       overflowWrap: 'normal',
+      '& td:nth-child(-n + 2)': { whiteSpace: 'nowrap' },
       '& p': { margin: theme.spacing(0.5, 0) },
     },
   }),
@@ -113,7 +114,7 @@ export function TestLine(props: {
         )}
         {running && !isOutdated && (
           <span>
-            {t('restoreTests.running')} <Age instant={running.startedAt} />.
+            <TestState result="running" /> <HeldFor since={running.startedAt} />
           </span>
         )}
         {!isDenied(statefulAppsBackupRehearsePermission) && (

@@ -109,7 +109,7 @@ function SnapshotActions(props: {
           request={{ snapshot: set, ordinal }}
           disabled={protection?.test?.running !== undefined}
           variant="outlined"
-          style={{ margin: '4px 12px 4px 0', fontWeight: 'bold' }}
+          style={{ margin: '4px 12px 4px 0' }}
           aria-label={t('restoreTests.startCopyLabel', {
             name: visibleText(name),
           })}
