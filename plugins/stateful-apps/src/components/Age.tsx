@@ -1,19 +1,19 @@
 import { useContext } from 'react';
 import { ServerClock, useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
-import { formatAge, formatTime } from '../model/format';
+import { formatAge, formatExactTime } from '../model/format';
 import { useToneStyles } from './useToneStyles';
 
-/** The age of a backend timestamp, kept up to date. */
-export function Age(props: { instant: string }) {
+/** The age of a backend timestamp, kept up to date: `3 min`, or `3 min ago`. */
+export function Age(props: { instant: string; ago?: boolean }) {
   const t = useText();
   const instant = Date.parse(props.instant);
   const ahead = useContext(ServerClock);
   const age = useNow(now => formatAge(now + ahead - instant, t));
   if (Number.isNaN(instant)) return null;
   return (
-    <time dateTime={props.instant} title={new Date(instant).toLocaleString()}>
-      {age}
+    <time dateTime={props.instant} title={formatExactTime(props.instant)}>
+      {props.ago ? t('age.ago', { age }) : age}
     </time>
   );
 }
@@ -27,7 +27,7 @@ export function HeldFor({ since }: { since: string }) {
   return (
     <time
       dateTime={since}
-      title={formatTime(since)}
+      title={formatExactTime(since)}
       aria-live="off"
       className={tones.quiet}
     >

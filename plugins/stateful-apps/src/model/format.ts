@@ -28,14 +28,49 @@ export function formatBytes(bytes: number): string {
   return `${Number(value.toFixed(1))} ${UNITS[unit]}`;
 }
 
-/** A timestamp in local time, with the date unless it is today. */
-export function formatTime(instant: string, now = new Date()): string {
+const DAY_MS = 86_400_000;
+
+/** Counts calendar days in the browser's zone, in which a day may have 23 or 25 hours. */
+const dayNumber = (date: Date) =>
+  Date.UTC(date.getFullYear(), date.getMonth(), date.getDate()) / DAY_MS;
+
+/**
+ * A timestamp as people say it, in the browser's zone and language: `6:27 PM
+ * today`, or `Jan 5, 3:00 AM`. Both forms can follow "at", "from" and "since".
+ * Ask for seconds where the order of close events matters.
+ */
+export function formatTime(
+  instant: string,
+  { seconds = false, now = new Date() } = {},
+): string {
   const date = new Date(instant);
   if (Number.isNaN(date.getTime())) return instant;
-  const time = date.toLocaleTimeString();
-  return date.toDateString() === now.toDateString()
-    ? time
-    : `${date.toLocaleDateString()} ${time}`;
+  const clock: Intl.DateTimeFormatOptions = {
+    hour: 'numeric',
+    minute: '2-digit',
+    second: seconds ? '2-digit' : undefined,
+  };
+  const days = dayNumber(date) - dayNumber(now);
+  if (Math.abs(days) <= 1) {
+    const words = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
+    return `${date.toLocaleTimeString(undefined, clock)} ${words.format(days, 'day')}`;
+  }
+  return date.toLocaleString(undefined, {
+    ...clock,
+    day: 'numeric',
+    month: 'short',
+    year: date.getFullYear() === now.getFullYear() ? undefined : 'numeric',
+  });
+}
+
+/** A timestamp with its date, seconds and zone, for a tooltip. */
+export function formatExactTime(instant: string): string {
+  const date = new Date(instant);
+  if (Number.isNaN(date.getTime())) return instant;
+  return date.toLocaleString(undefined, {
+    dateStyle: 'medium',
+    timeStyle: 'long',
+  });
 }
 
 /** The remaining time as `9:41`, or `0:00` once it has run out. */

@@ -2,7 +2,7 @@ import { AppSummary } from '@stateful-apps/backstage-plugin-common';
 import { decodeIdentityStates } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 import { appAppearance } from './appearance';
-import { formatTime } from './format';
+import { formatExactTime, formatTime } from './format';
 
 // Control, bidirectional and zero-width characters can make one name look like
 // another.
@@ -39,6 +39,11 @@ export function visibleSentence(sentence: string): string {
   return visibleText(sentence).replace(TIMESTAMP, instant =>
     formatTime(instant),
   );
+}
+
+/** The tooltip of a sentence: its timestamps in full, if it has any. */
+export function exactTimesIn(sentence = ''): string | undefined {
+  return sentence.match(TIMESTAMP)?.map(formatExactTime).join('\n');
 }
 
 /**
