@@ -60,9 +60,6 @@ test('compares the environments above one board with its PVCs @main', async ({
   await expect(
     page.getByRole('cell', { name: /data-consul-persistent-2.*GiB.*% used/ }),
   ).toBeInViewport();
-  await expect(page.getByRole('link', { name: /^Storage/ })).toContainText(
-    '3 copies',
-  );
   await expectAccessible();
   await page.setViewportSize({ width: 1440, height: 900 });
   await picture('tab', {
@@ -155,7 +152,8 @@ test('finds apps by image, entity and recommendation, and exports them', async (
     await expect(page.getByRole('rowheader')).toHaveCount(2);
   }
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export CSV' }).click();
+  await page.getByRole('button', { name: 'Export' }).click();
+  await page.getByRole('menuitem', { name: 'These apps' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toMatch(
     /\n"prod","course","consul",.*NoPersistence.*\r\n"staging"/,
   );
@@ -234,7 +232,7 @@ test('puts the broken one of 30 replicas first, and fits a phone', async ({
   await expect(page.getByText('29 of 30 replicas are healthy.')).toBeAttached({
     timeout: 120_000,
   });
-  await expect(page.getByRole('link', { name: /^Storage/ })).toContainText(
+  await expect(page.getByRole('link', { name: /^PVC / })).toContainText(
     'www-web-23: full',
     { timeout: 90_000 },
   );

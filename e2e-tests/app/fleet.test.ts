@@ -25,6 +25,53 @@ test('the fleet lists every app with its state, and each leads to its board @mai
   await picture('fleet');
 });
 
+test('a laptop shows at least ten apps, however long their texts are', async ({
+  open,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const long = 'A text that is much too long for one line of its column.';
+  await page.route(/\/api\/stateful-apps\/apps\?/, async route => {
+    const list = await (await route.fetch()).json();
+    const items = Array.from({ length: 12 }, (_, at) => ({
+      ...list.items[at % list.items.length],
+      id: `practice/a-namespace-with-a-long-name/an-app-with-a-long-name-${at}`,
+      state: 'needs-person',
+      sentence: long,
+      since: list.asOf,
+      protection: {
+        state: 'unprotected',
+        reason: long,
+        isSchedulable: true,
+        test: { state: 'readable', reason: long, testedAt: list.asOf },
+      },
+    }));
+    await route.fulfill({ json: { ...list, items, total: items.length } });
+  });
+  await open('/stateful-apps');
+  const rows = page
+    .getByRole('table', { name: 'Stateful apps' })
+    .locator('tbody tr');
+  await expect(rows).toHaveCount(12);
+  await expect(rows.nth(9)).toBeInViewport({ ratio: 0.99 });
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});
+
+test('a count of the protection is a filter, and leaves the others in view', async ({
+  open,
+  page,
+}) => {
+  await open('/stateful-apps');
+  const count = page.getByRole('button', { name: /^Not protected \d+$/ });
+  const total = Number((await count.innerText()).replace(/\D/g, ''));
+  await count.click();
+  await expect(page).toHaveURL(/protection=failing/);
+  await expect(page.getByRole('rowheader')).toHaveCount(total);
+  await expect(
+    page.getByRole('button', { name: `Protected ${3 - total}`, exact: true }),
+  ).toBeVisible();
+});
+
 test('filters are kept in the URL and survive a reload', async ({
   open,
   page,
@@ -106,7 +153,8 @@ test('finds and exports an app by its pod, PVC or PersistentVolume', async ({
     ]);
   }
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export CSV' }).click();
+  await page.getByRole('button', { name: 'Export' }).click();
+  await page.getByRole('menuitem', { name: 'These apps' }).click();
   const csv = readFileSync(await (await download).path(), 'utf8');
   expect(csv.trim().split('\n').slice(1)).toEqual([
     expect.stringContaining('"course","web"'),
@@ -117,24 +165,23 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in ${colorScheme} colours`, () => {
     test.use({ colorScheme });
 
-    test('the fleet starts with seven columns and six filter controls, and fits the screen', async ({
+    test('the fleet starts with seven columns and nine counts, and fits the screen', async ({
       open,
       page,
       expectAccessible,
     }) => {
       await open('/stateful-apps');
       const table = page.getByRole('table', { name: 'Stateful apps' });
-      const controls = page
-        .getByRole('search', { name: 'Filters' })
-        .or(page.getByRole('group', { name: 'Apps by status' }))
-        .locator('button, input');
+      const counts = page
+        .getByRole('group', { name: /^Apps by / })
+        .getByRole('button');
       await expect(table.getByRole('rowheader').first()).toHaveText(
         /course on practice/,
       );
       for (const width of [1920, 1280, 390]) {
         await page.setViewportSize({ width, height: 720 });
         await expect(table.locator('thead th')).toHaveCount(7);
-        await expect(controls).toHaveCount(6);
+        await expect(counts).toHaveCount(9);
         await expect
           .poll(() => table.evaluate(it => it.getBoundingClientRect().right))
           .toBeLessThanOrEqual(width);

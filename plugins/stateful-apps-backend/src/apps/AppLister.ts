@@ -21,8 +21,8 @@ import {
   selectKnown,
 } from './entitySelection';
 import {
-  countRestoreTests,
-  countStates,
+  countFacets,
+  matchesFacets,
   matchesQuery,
   pageOfRows,
   visibleClusters,
@@ -71,12 +71,7 @@ export class AppLister {
   ): Promise<AppListView> {
     const { store, clock, control, entities } = this.options;
     const past = this.options.deleted;
-    const {
-      states,
-      readable = () => true,
-      couldRead = () => true,
-      mayKnow,
-    } = request;
+    const { readable = () => true, couldRead = () => true, mayKnow } = request;
     const all = [...store.records()];
     // Taken first, because the rows lack changes made during the catalog calls.
     const { revision } = store;
@@ -135,9 +130,7 @@ export class AppLister {
       );
     });
     const summaries = matching.map(({ summary }) => summary);
-    const rows = states?.length
-      ? matching.filter(({ summary }) => states.includes(summary.state))
-      : matching;
+    const rows = matching.filter(it => matchesFacets(it.summary, request));
     const { page, nextCursor } = pageOfRows(rows, request);
     const [entityRefs] = await Promise.all([
       entities.of(page, credentials, entity && stringifyEntityRef(entity)),
@@ -161,8 +154,7 @@ export class AppLister {
       })),
       ...(nextCursor && { nextCursor }),
       total: rows.length,
-      ...countStates(summaries),
-      ...countRestoreTests(summaries),
+      ...countFacets(summaries, request),
       clusters: clusters.statuses,
       revision,
       asOf: progress.asOf,

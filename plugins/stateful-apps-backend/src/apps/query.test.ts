@@ -1,12 +1,7 @@
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { assessApp, loadFixture } from '@stateful-apps/engine/testUtils';
 import { makeView } from '../__testUtils__/makeView';
-import {
-  countRestoreTests,
-  countStates,
-  matchesQuery,
-  pageOfRows,
-} from './query';
+import { countFacets, matchesFacets, matchesQuery, pageOfRows } from './query';
 
 describe('the search', () => {
   const view = assessApp(loadFixture('consul-persistent-healthy'), 1);
@@ -47,10 +42,18 @@ it('continues a list after an app that is filling up, which comes first', () => 
   expect(list(list().nextCursor).page).toEqual([healthy]);
 });
 
+it('lists a healthy app first if its protection fails', () => {
+  const [a, b] = ['protected', 'failing'].map((state, at) => {
+    const view = makeView({ name: `app-${at}`, protection: { state } });
+    return { view, summary: { ...summarizeApp(view), state: 'healthy' } };
+  });
+  expect(pageOfRows([a, b], { limit: 1 }).page).toEqual([b]);
+});
+
 it('counts the healthy apps that are filling up', () => {
   const row = summarizeApp(assessApp(loadFixture('web-two-identities'), 1));
-  expect(countStates([row])).not.toHaveProperty('filling');
-  expect(countStates([row, { ...row, isFilling: true }])).toMatchObject({
+  expect(countFacets([row], {})).not.toHaveProperty('filling');
+  expect(countFacets([row, { ...row, isFilling: true }], {})).toMatchObject({
     counts: { healthy: 2 },
     filling: 1,
   });
@@ -74,12 +77,24 @@ describe('restore tests', () => {
     [{ restoreTest: ['never'] }, ['velero']],
     [{ restoreTest: ['passed'] }, ['passed', 'local']],
   ])('select for %j the apps %j', (query, names) => {
-    const matching = records.filter(it => matchesQuery(it, query, 0));
+    const matching = records.filter(
+      it => matchesQuery(it, query, 0) && matchesFacets(it.summary, query),
+    );
     expect(matching.map(it => it.view.ref.name)).toEqual(names);
   });
 
+  const rows = records.map(it => it.summary);
+
+  it('and protection are each counted with the filter of the other', () => {
+    const facets = { protection: ['local'], restoreTest: ['passed'] };
+    expect(countFacets(rows, facets)).toMatchObject({
+      protection: { protected: 1, local: 1, 'no-data': 0 },
+      restoreTests: { passed: 1, never: 0 },
+    });
+  });
+
   it('are counted for the apps with data', () => {
-    expect(countRestoreTests(records.map(it => it.summary))).toEqual({
+    expect(countFacets(rows, {})).toMatchObject({
       restoreTests: {
         failed: 0,
         never: 1,

@@ -4,6 +4,9 @@ import {
   AppSummary,
   AppView,
   ClusterStatusView,
+  HEALTH_STATES,
+  PROTECTION_STATES,
+  RESTORE_TEST_STATES,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -11,6 +14,7 @@ import {
   hasNoRecentBackup,
   isDataAtRisk,
   isUnproven,
+  protectionStateOf,
   restoreTestStateOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
@@ -43,34 +47,54 @@ export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
   }
 }
 
-/** Number of rows by state, and of those that are filling up. */
-export function countStates(
-  rows: AppSummary[],
-): Pick<AppListView, 'counts' | 'filling'> {
-  const counts = { healthy: 0, healing: 0, unknown: 0, 'needs-person': 0 };
-  for (const { state } of rows) counts[state] += 1;
-  const filling = rows.filter(it => it.isFilling).length;
-  return { counts, ...(filling > 0 && { filling }) };
+function tally<T extends string>(keys: readonly T[], values: T[]) {
+  const counts = Object.fromEntries(keys.map(key => [key, 0]));
+  for (const value of values) counts[value] += 1;
+  return counts as Record<T, number>;
 }
 
-/** Number of rows with data, by the state of their restore tests. */
-export function countRestoreTests(
+/** The filters whose values a list counts. */
+type Facets = Pick<ListAppsRequest, 'states' | 'protection' | 'restoreTest'>;
+
+export function matchesFacets(row: AppSummary, facets: Facets): boolean {
+  return (
+    isOneOf(row.state, facets.states) &&
+    isOneOf(protectionStateOf(row), facets.protection) &&
+    isOneOf(restoreTestStateOf(row.protection), facets.restoreTest)
+  );
+}
+
+/** Counts each facet without its own filter, so a count is the number of rows that choosing it gives. */
+export function countFacets(
   rows: AppSummary[],
-): Pick<AppListView, 'restoreTests'> {
-  const states = rows.flatMap(it => restoreTestStateOf(it.protection) ?? []);
-  if (states.length === 0) return {};
-  const counts = {
-    failed: 0,
-    never: 0,
-    'not-tested': 0,
-    readable: 0,
-    passed: 0,
+  facets: Facets,
+): Pick<AppListView, 'counts' | 'filling' | 'protection' | 'restoreTests'> {
+  const without = (name: keyof Facets) => {
+    const others = { ...facets, [name]: undefined };
+    return rows.filter(it => matchesFacets(it, others));
   };
-  for (const state of states) counts[state] += 1;
-  return { restoreTests: counts };
+  const anyState = without('states');
+  const filling = anyState.filter(it => it.isFilling).length;
+  const protection = without('protection').map(protectionStateOf);
+  const tests = without('restoreTest').flatMap(
+    it => restoreTestStateOf(it.protection) ?? [],
+  );
+  return {
+    counts: tally(
+      HEALTH_STATES,
+      anyState.map(it => it.state),
+    ),
+    ...(filling > 0 && { filling }),
+    ...(protection.length > 0 && {
+      protection: tally(PROTECTION_STATES, protection),
+    }),
+    ...(tests.length > 0 && {
+      restoreTests: tally(RESTORE_TEST_STATES, tests),
+    }),
+  };
 }
 
-/** Applies the query's filters on the app itself, except the state filter. */
+/** Applies the query's filters on the app itself, except the facets. */
 export function matchesQuery(
   { view, summary }: AppRecord,
   query: ListAppsRequest,
@@ -121,9 +145,6 @@ function matchesRisks(
   query: ListAppsRequest,
   nowMs: number,
 ): boolean {
-  if (!isOneOf(summary.protection?.state, query.protection)) return false;
-  if (!isOneOf(restoreTestStateOf(summary.protection), query.restoreTest))
-    return false;
   if (query.unproven && !isUnproven(summary)) return false;
   if (query.singleCopy && !summary.hasSingleCopy) return false;
   if (query.unknownCopies && !summary.hasUnknownCopies) return false;

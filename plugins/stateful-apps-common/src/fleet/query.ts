@@ -6,6 +6,7 @@ import {
   parseAppId,
   PROTECTION_STATES,
   Protection,
+  ProtectionState,
   RestoreTestState,
   Survival,
 } from '../model';
@@ -79,6 +80,11 @@ export function shownStatus({
   return checked === 'pods' ? 'pods-ready' : state;
 }
 
+/** An app's protection state, which is `unknown` until it is assessed. */
+export function protectionStateOf({ protection }: AppSummary): ProtectionState {
+  return protection?.state ?? 'unknown';
+}
+
 /** The state of an app's restore tests. Data without a copy to test was never tested. `undefined` without data. */
 export function restoreTestStateOf(
   protection: Protection | undefined,
@@ -95,10 +101,13 @@ export function isUnproven({ protection }: AppSummary): boolean {
   return !isRead || protection?.state !== 'protected';
 }
 
-/** Among the healthy apps, those that are filling up come first, and stopped ones last. */
-function stateRank({ state, isFilling, identities }: AppSummary): number {
+/** Among the healthy apps, those that are filling up come first, then those whose protection fails, and stopped ones last. */
+function stateRank(row: AppSummary): number {
+  const { state, isFilling, identities, protection } = row;
   const rank = HEALTH_STATES.length - HEALTH_STATES.indexOf(state);
   if (isFilling) return rank - 0.5;
+  if (state === 'healthy' && protection?.state === 'failing')
+    return rank - 0.25;
   return state === 'healthy' && identities === '' ? rank + 0.5 : rank;
 }
 
@@ -128,7 +137,7 @@ export function appSortValue(
     case 'backup':
       return row.backup?.lastAt ? Date.parse(row.backup.lastAt) : 0;
     case 'protection':
-      return PROTECTION_STATES.indexOf(row.protection?.state ?? 'unknown');
+      return PROTECTION_STATES.indexOf(protectionStateOf(row));
     case 'changed':
       return row.changedAt ? -Date.parse(row.changedAt) : 0;
     default:

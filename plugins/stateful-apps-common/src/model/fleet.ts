@@ -2,7 +2,7 @@ import { DeletedAppView, LostAppView } from './leftovers';
 import { BackupStatus } from './backup';
 import { AppKindName } from './detected';
 import { Checked, HealthState } from './health';
-import { Protection } from './protection';
+import { Protection, ProtectionState } from './protection';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 import { RestoreTestState } from './restoreTest';
@@ -143,8 +143,10 @@ export interface AppListView {
   counts: Record<HealthState, number>;
   /** How many of the healthy apps are filling up. Absent if none is. @remarks `minimum: 1` */
   filling?: number;
+  /** Number of apps by protection state, with all filters applied except `protection`. Absent if there are none. */
+  protection?: Record<ProtectionState, number>;
   /**
-   * Number of apps with data by the state of their restore tests, with the same filters as `counts`.
+   * Number of apps with data by the state of their restore tests, with all filters applied except `restoreTest`.
    * An app without `protection.test` counts as `never`. Absent if no app has data.
    */
   restoreTests?: Record<RestoreTestState, number>;

@@ -3,9 +3,11 @@ import {
   AppView,
   HEALTH_STATES,
   HealthState,
+  PROTECTION_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   isWorse,
+  protectionStateOf,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { NOW } from './now';
@@ -32,6 +34,12 @@ export function appList(
     total: items.length,
     counts,
     filling: items.filter(item => item.isFilling).length || undefined,
+    protection: Object.fromEntries(
+      PROTECTION_STATES.map(state => [
+        state,
+        items.filter(item => protectionStateOf(item) === state).length,
+      ]),
+    ) as AppListView['protection'],
     clusters: [{ name: 'practice', state: 'live', notLive: [] }],
     revision: 1,
     asOf: NOW,

@@ -44,6 +44,7 @@ import {
   RestoreTestList,
   RestoreTestLog,
   RestoreTestRequest,
+  RestoreTestState,
   ServerViewsView,
   SetupView,
   TimelineView,
@@ -63,6 +64,8 @@ export interface AppListQuery {
   search?: string;
   /** Only apps in one of these protection states. */
   protection?: ProtectionState[];
+  /** Only apps whose restore tests have one of these states. */
+  restoreTest?: RestoreTestState[];
   /** An entity reference, or the name of a user or group. */
   owner?: string;
   /** Only the apps that the user owns. */

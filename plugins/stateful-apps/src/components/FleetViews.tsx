@@ -2,6 +2,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
 import ButtonGroup from '@material-ui/core/ButtonGroup';
 import { makeStyles } from '@material-ui/core/styles';
+import classNames from 'classnames';
 import { useEffect, useRef } from 'react';
 import { Helmet } from 'react-helmet';
 import { Link, useLocation, useNavigationType } from 'react-router-dom';
@@ -10,8 +11,8 @@ import { useText } from '../hooks/useText';
 
 const useStyles = makeStyles(
   theme => ({
+    above: { marginBottom: theme.spacing(2) },
     root: {
-      marginBottom: theme.spacing(2),
       '& a': { textTransform: 'none', minWidth: 80 },
       '& a:focus-visible': {
         outline: `2px solid ${theme.palette.text.primary}`,
@@ -58,7 +59,11 @@ export function FleetViews({
       : []),
   ];
   return (
-    <nav ref={nav} className={classes.root} aria-label={t('nodes.views')}>
+    <nav
+      ref={nav}
+      className={classNames(classes.root, current !== 'apps' && classes.above)}
+      aria-label={t('nodes.views')}
+    >
       {current !== 'apps' && (
         <Helmet
           title={`${views.find(it => it.view === current)?.label ?? ''} | ${t('title')}`}

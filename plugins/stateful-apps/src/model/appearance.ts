@@ -85,20 +85,31 @@ export function lastKnown(
   return { word: t('state.lastKnown', { state: word }), tone: 'unknown' };
 }
 
-/** Where an app's data is kept. The loss of a node is no cause for a warning if other nodes have a copy. */
+/**
+ * Where an app's data is kept. Its loss is no cause for a warning if other nodes
+ * or a current copy have the data, or if nobody asked to survive that loss.
+ */
 export function storageAppearance(
   summary: AppSummary,
   t: Translate,
 ): { text: string; tone: Tone } {
-  const { storage, copies } = summary;
+  const { storage, copies, protection } = summary;
   if (copies && ['survives-pod', 'dies-with-node'].includes(storage))
     return {
-      text: t('app.strip.copies', { copies: String(copies) }),
-      tone: 'plain',
+      text: t('fleet.storage.copies', { copies: String(copies) }),
+      tone: 'quiet',
     };
-  const tone = storage === 'unknown' ? 'unknown' : 'warn';
-  return {
-    text: survivalText(storage, t),
-    tone: isDataAtRisk(summary) ? tone : 'plain',
-  };
+  const text = survivalText(storage, t);
+  if (!isDataAtRisk(summary)) return { text, tone: 'quiet' };
+  // Only in these states do the copies hold all data.
+  const { state, survives } = protection ?? {};
+  const isCopied = state === 'protected' || state === 'local';
+  if (storage === 'unknown')
+    return { text, tone: state === 'protected' ? 'quiet' : 'unknown' };
+  const loss = storage === 'dies-with-node' ? 'node' : 'pvc';
+  if (isCopied && survives?.[loss] === 'yes') {
+    const place = loss === 'node' ? 'onNode' : 'inPod';
+    return { text: t(`fleet.storage.${place}`), tone: 'quiet' };
+  }
+  return { text, tone: state === 'protected' ? 'quiet' : 'warn' };
 }

@@ -28,9 +28,8 @@ paths:
         - name: search
           in: query
           allowReserved: true
-          description: Text to find in the name, namespace, cluster or status message, the
-            name of a pod, PVC or PersistentVolume, or a protection state.
-            Case-insensitive.
+          description: Text to find in the name, namespace, cluster or status message, or
+            the name of a pod, PVC or PersistentVolume. Case-insensitive.
           schema:
             type: string
             maxLength: 100
@@ -1343,8 +1342,8 @@ paths:
       operationId: AcceptRestoreTest
       summary: Accepts that the data which a failed test misses is gone
       description: For users only, and not through another plugin. Requires
-        stateful-apps.backup.restore and enabled repairs. Later tests no longer
-        compare with the earlier data.
+        stateful-apps.backup.restore. Later tests no longer compare with the
+        earlier data.
       responses:
         "200":
           description: The test
@@ -1366,8 +1365,8 @@ paths:
     get:
       operationId: ListRestoreTests
       summary: The restore tests of all apps, newest first
-      description: Covers the apps on which the caller has stateful-apps.app.read.
-        Tests are kept for 400 days.
+      description: Covers the apps on which the caller has stateful-apps.app.read. A
+        page can be short or empty, so continue until nextCursor is absent.
       parameters:
         - $ref: "#/components/parameters/testsSince"
         - $ref: "#/components/parameters/testsLimit"
@@ -2253,10 +2252,35 @@ components:
           description: How many of the healthy apps are filling up. Absent if none is.
           type: integer
           minimum: 1
+        protection:
+          description: Number of apps by protection state, with all filters applied except
+            `protection`. Absent if there are none.
+          type: object
+          properties:
+            failing:
+              $ref: "#/components/schemas/Count"
+            unprotected:
+              $ref: "#/components/schemas/Count"
+            local:
+              $ref: "#/components/schemas/Count"
+            unknown:
+              $ref: "#/components/schemas/Count"
+            protected:
+              $ref: "#/components/schemas/Count"
+            no-data:
+              $ref: "#/components/schemas/Count"
+          required:
+            - failing
+            - unprotected
+            - local
+            - unknown
+            - protected
+            - no-data
+          additionalProperties: false
         restoreTests:
           description: Number of apps with data by the state of their restore tests, with
-            the same filters as `counts`. An app without `protection.test`
-            counts as `never`. Absent if no app has data.
+            all filters applied except `restoreTest`. An app without
+            `protection.test` counts as `never`. Absent if no app has data.
           type: object
           properties:
             failed:
@@ -7400,13 +7424,6 @@ components:
         error:
           description: Why it failed.
           type: string
-        code:
-          description: Set if it failed. Only `Damaged` is the backup's fault; with any
-            other code, the backup is not tested.
-          $ref: "#/components/schemas/RestoreTestCode"
-        isRetest:
-          description: Set if it follows a rehearsal that found damage, with a new backup.
-          type: boolean
       required:
         - id
         - backupId

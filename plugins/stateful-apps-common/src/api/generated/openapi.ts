@@ -460,6 +460,14 @@ export interface components {
                 "needs-person": components["schemas"]["Count"];
             };
             filling?: number;
+            protection?: {
+                failing: components["schemas"]["Count"];
+                unprotected: components["schemas"]["Count"];
+                local: components["schemas"]["Count"];
+                unknown: components["schemas"]["Count"];
+                protected: components["schemas"]["Count"];
+                "no-data": components["schemas"]["Count"];
+            };
             restoreTests?: {
                 failed: components["schemas"]["Count"];
                 never: components["schemas"]["Count"];
@@ -1684,8 +1692,6 @@ export interface components {
             counts?: components["schemas"]["SnapshotCounts"];
             note?: string;
             error?: string;
-            code?: components["schemas"]["RestoreTestCode"];
-            isRetest?: boolean;
         };
         BackupDiff: {
             backupId: string;

@@ -11,40 +11,43 @@ import { OUTDATED } from '../../components/useIsOutdated';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { appAppearance, lastKnown } from '../../model/appearance';
-import { summarySentence } from '../../model/text';
-import { BackupAge } from '../backups/BackupAge';
+import { exactTimesIn, summarySentence } from '../../model/text';
+import { ProtectionBrief } from '../fleet/ProtectionBrief';
+import { TestState } from '../protection/TestState';
 
 const useStyles = makeStyles(
   theme => ({
     root: {
-      display: 'flex',
-      gap: theme.spacing(1),
-      minWidth: 0,
-      flex: 1,
       fontFamily: theme.typography.fontFamily,
-      '& + &': { marginTop: theme.spacing(2) },
+      fontSize: '0.875rem',
+      overflowWrap: 'anywhere',
+      '& + &': {
+        marginTop: theme.spacing(1.5),
+        paddingTop: theme.spacing(1.5),
+        borderTop: `1px solid ${theme.palette.divider}`,
+      },
     },
-    icon: { flex: 'none', fontSize: '1.375rem' },
-    text: { minWidth: 0, flex: 1 },
     head: {
       display: 'flex',
       flexWrap: 'wrap',
-      alignItems: 'center',
+      alignItems: 'baseline',
       gap: theme.spacing(0, 1),
     },
-    name: { fontWeight: 600 },
-    word: { fontWeight: 600, fontSize: '0.875rem' },
-    sentence: { fontSize: '0.875rem', overflowWrap: 'anywhere' },
+    answers: {
+      display: 'grid',
+      gridTemplateColumns: 'repeat(auto-fit, minmax(200px, 1fr))',
+      gap: theme.spacing(0.5, 2),
+      margin: theme.spacing(0.5, 0),
+    },
+    icon: { fontSize: '1rem', marginRight: 4, verticalAlign: 'text-bottom' },
+    strong: { fontWeight: 600 },
     where: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
     squares: { marginLeft: 'auto' },
   }),
   { name: 'StatefulAppsAppLine' },
 );
 
-/**
- * A compact summary of one app: name, status, replica squares and status
- * message.
- */
+/** One app on a card, with the two answers of its tab: does it work, and can its data be brought back? */
 export function AppLine(props: {
   summary: AppSummary;
   /** The path of the entity's Stateful tab. Default: the app's own page. */
@@ -53,47 +56,55 @@ export function AppLine(props: {
   /** Shown below the summary. */
   children?: ReactNode;
 }) {
-  const { summary } = props;
+  const { summary, isOutdated } = props;
+  const { protection } = summary;
+  const test = protection?.state === 'protected' ? protection.test : undefined;
   const ref = parseAppId(summary.id);
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
   const look = appAppearance(summary, t);
-  const { word, tone } = props.isOutdated ? lastKnown(look, t) : look;
+  const { word, tone } = isOutdated ? lastKnown(look, t) : look;
   return (
-    <div
-      className={classes.root}
-      style={props.isOutdated ? OUTDATED : undefined}
-    >
-      <ToneIcon tone={tone} className={classNames(classes.icon, tones[tone])} />
-      <div className={classes.text}>
-        <div className={classes.head}>
-          <Link
-            className={classes.name}
-            to={appLink(ref, props.tabPath)}
-            aria-label={t('board.subtitle', { ...ref })}
-          >
-            {ref.name}
-          </Link>{' '}
-          <span className={classNames(classes.word, tones[tone])}>
-            <ChangingText text={word} />
-          </span>{' '}
-          <span className={classes.where}>
-            {t('board.subtitle', { ...ref })}
-          </span>
-          <span className={classes.squares}>
-            <ReplicaSquares
-              identities={summary.identities}
-              checked={summary.checked}
-            />
-          </span>
-        </div>
-        <div className={classes.sentence}>
-          <ChangingText text={summarySentence(summary, t)} />
-        </div>
-        {summary.backup && <BackupAge status={summary.backup} />}
-        {props.children}
+    <div className={classes.root} style={isOutdated ? OUTDATED : undefined}>
+      <div className={classes.head}>
+        <Link
+          className={classes.strong}
+          to={appLink(ref, props.tabPath)}
+          aria-label={t('board.subtitle', { ...ref })}
+        >
+          {ref.name}
+        </Link>{' '}
+        <span className={classes.where}>{t('fleet.location', { ...ref })}</span>
+        <span className={classes.squares}>
+          <ReplicaSquares
+            identities={summary.identities}
+            checked={summary.checked}
+          />
+        </span>
       </div>
+      <div className={classes.answers}>
+        <div>
+          <div className={classNames(classes.strong, tones[tone])}>
+            <ToneIcon tone={tone} className={classes.icon} />
+            <ChangingText text={word} />
+          </div>
+          <div title={exactTimesIn(summary.sentence)}>
+            <ChangingText text={summarySentence(summary, t)} />
+          </div>
+        </div>
+        <div>
+          <ProtectionBrief
+            isLabeled
+            protection={protection}
+            isOutdated={isOutdated}
+          />
+          {test && (
+            <TestState isLabeled result={test.state} isOutdated={isOutdated} />
+          )}
+        </div>
+      </div>
+      {props.children}
     </div>
   );
 }

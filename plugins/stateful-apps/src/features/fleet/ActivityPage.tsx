@@ -18,10 +18,10 @@ import { LoadError } from '../../components/LoadError';
 import { SmallTable } from '../../components/SmallTable';
 import { UserLink } from '../../components/UserLink';
 import { useToneStyles } from '../../components/useToneStyles';
+import { Time } from '../../components/Time';
 import { useText } from '../../hooks/useText';
 import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
-import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { RUN_TONES } from '../operations/model/run';
 
@@ -67,7 +67,7 @@ export function ActivityPage() {
       ...(from && { cursor: from }),
     })}`;
   const cellsOf = (run: ActivityView['items'][number]) => [
-    <time dateTime={run.approvedAt}>{formatTime(run.approvedAt)}</time>,
+    <Time instant={run.approvedAt} />,
     visibleText(t('board.subtitle', { ...run.ref })),
     <Link
       to={appLink(run.ref, undefined, new URLSearchParams({ repair: run.id }))}

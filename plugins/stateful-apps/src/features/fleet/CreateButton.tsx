@@ -17,7 +17,7 @@ export function CreateButton() {
       variant="contained"
       color="primary"
       disableElevation
-      style={{ marginLeft: 8, textTransform: 'none' }}
+      style={{ textTransform: 'none' }}
     >
       {t('fleet.create')}
     </Button>

@@ -72,6 +72,38 @@ describe('Fleet', () => {
   });
 
   it.each([
+    ['Protection failing 1', 'protection', 'failing'],
+    ['Not protected 10', 'protection', 'failing,unprotected,local,unknown'],
+    ['Test failed 1', 'restoreTest', 'failed'],
+    ['Untested 5', 'restoreTest', 'never,not-tested'],
+  ])('filters by the count %s', async (name, filter, states) => {
+    const { backend } = show({
+      protection: {
+        failing: 1,
+        unprotected: 2,
+        local: 3,
+        unknown: 4,
+        protected: 5,
+        'no-data': 6,
+      },
+      restoreTests: {
+        failed: 1,
+        never: 2,
+        'not-tested': 3,
+        readable: 4,
+        passed: 5,
+      },
+    });
+    const count = await screen.findByRole('button', { name });
+    await userEvent.click(count);
+    await waitFor(() =>
+      expect(backend.listsAsked.at(-1)!.getAll(filter).join()).toBe(states),
+    );
+    expect(count).toHaveAttribute('aria-pressed', 'true');
+    expect(screen.queryByLabelText('My apps')).toBeNull();
+  });
+
+  it.each([
     ['cluster', 'Cluster', 'practice'],
     ['namespace', 'Namespace', 'course'],
     ['kind', 'Kind', 'Consul'],

@@ -1,9 +1,11 @@
-import { Content, ContentHeader } from '@backstage/core-components';
+import { Content } from '@backstage/core-components';
+import Box from '@material-ui/core/Box';
 import Paper from '@material-ui/core/Paper';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useState } from 'react';
+import { Helmet } from 'react-helmet';
 import { Button } from '../../components/Button';
 import { FleetViews } from '../../components/FleetViews';
 import { LiveAge } from '../../components/LiveAge';
@@ -16,8 +18,7 @@ import { DeletedSets } from '../deletedApps/DeletedSets';
 import { SetupLink } from '../setup/SetupLink';
 import { ClusterProblems } from './ClusterProblems';
 import { CreateButton } from './CreateButton';
-import { ExportButton } from './ExportButton';
-import { ExportTestsButton } from './ExportTestsButton';
+import { ExportMenu } from './ExportMenu';
 import { FleetData } from './fleetData';
 import { FleetFilterBar } from './FleetFilterBar';
 import { FleetStrip } from './FleetStrip';
@@ -122,37 +123,28 @@ export function Fleet() {
       suggestsSetupProblem({ ...shown, clusters }, isFiltered));
   return (
     <Content>
-      <FleetViews current="apps" cluster={filters.cluster} />
-      <ContentHeader
-        title={t('title')}
-        titleComponent={
-          <div style={isOutdated ? OUTDATED : undefined}>
-            <FleetStrip
-              counts={totals?.counts}
-              filling={totals?.filling}
-              chosen={filters.state}
-              onChoose={chosen => setFilters({ state: chosen })}
-            />
-          </div>
-        }
-      >
+      <Helmet title={t('title')} />
+      <Box display="flex" flexWrap="wrap" alignItems="center" gridGap={12}>
+        <FleetViews current="apps" cluster={filters.cluster} />
+        <FleetFilterBar
+          filters={filters}
+          clusters={data?.clusters ?? []}
+          items={data?.items ?? []}
+          onChange={setFilters}
+        />
         <LiveAge state={state} />
-        <ExportButton
+        <ExportMenu
           filters={filters}
           isIncomplete={
             Boolean(shown?.problems?.length) ||
             clusters.some(it => it.state !== 'live')
           }
         />
-        <ExportTestsButton />
         <CreateButton />
-      </ContentHeader>
-      <FleetFilterBar
-        filters={filters}
-        clusters={data?.clusters ?? []}
-        items={data?.items ?? []}
-        onChange={setFilters}
-      />
+      </Box>
+      <Box my={1.5} style={isOutdated ? OUTDATED : undefined}>
+        <FleetStrip totals={totals} filters={filters} onChange={setFilters} />
+      </Box>
       {unknown.length > 0 && (
         <UnknownFilters
           filters={unknown}

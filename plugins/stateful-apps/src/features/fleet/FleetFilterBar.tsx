@@ -16,6 +16,7 @@ import {
   ClusterStatusView,
   parseAppId,
   PROTECTION_STATES,
+  RESTORE_TEST_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import { ADVICE_REASONS } from '@stateful-apps/backstage-plugin-common/internal';
 import { useState } from 'react';
@@ -24,34 +25,33 @@ import { TextButton } from '../../components/TextButton';
 import { toneColor } from '../../components/useToneStyles';
 import { useTypedValue } from '../../hooks/useTypedValue';
 import { useText } from '../../hooks/useText';
-import { NOT_PROTECTED } from '../protection/ProtectionLine';
+import { NOT_PROTECTED } from '../../model/protectionAnswer';
+import { isCounted, UNTESTED } from './counts';
 import { FilterSelect, TextFilter } from './filters';
 import { columnLabel } from './model';
 import {
   APP_KINDS,
   FleetFilters,
-  parseProtection,
+  parseStates,
   SORT_KEYS,
 } from './useFleetFilters';
 
 const useStyles = makeStyles(
   theme => ({
-    root: {
-      display: 'flex',
-      flexWrap: 'wrap',
-      gap: theme.spacing(1.5),
-      marginBottom: theme.spacing(2),
-    },
+    // The search shares the page's toolbar, and the filters wrap below it.
+    root: { display: 'contents' },
     filters: {
       display: 'flex',
       flexWrap: 'wrap',
-      gap: 'inherit',
+      gap: theme.spacing(1.5),
+      order: 1,
+      margin: theme.spacing(0.5, 0),
       width: '100%',
     },
     mine: { marginLeft: 0 },
     search: {
       flex: '1 1 180px',
-      maxWidth: 480,
+      '& input': { fontSize: '0.875rem', padding: theme.spacing(1, 0) },
       backgroundColor: theme.palette.background.paper,
     },
     label: { color: toneColor('quiet', theme) },
@@ -80,7 +80,9 @@ export function FleetFilterBar(props: {
   const [isOpen, setOpen] = useState<boolean>();
   const active = Object.entries(filters).filter(
     ([name, value]) =>
-      value && !['search', 'state', 'sort', 'order'].includes(name),
+      value &&
+      !['search', 'sort', 'order'].includes(name) &&
+      !isCounted(name, value),
   ).length;
   // A link's filters must be in view, and stay there while they are cleared.
   if (isOpen === undefined && active > 0) setOpen(true);
@@ -182,7 +184,24 @@ export function FleetFilterBar(props: {
                 label: t(`fleet.protection.${value}`),
               })),
             ]}
-            onChange={value => onChange({ protection: parseProtection(value) })}
+            onChange={value =>
+              onChange({ protection: parseStates(PROTECTION_STATES, value) })
+            }
+          />
+          <FilterSelect
+            id="stateful-apps-restore-test"
+            label={columnLabel('test', t)}
+            value={filters.restoreTest?.join()}
+            options={[
+              { value: UNTESTED.join(), label: t('fleet.counts.untested') },
+              ...RESTORE_TEST_STATES.map(value => ({
+                value,
+                label: t(`restoreTests.state.${value}`),
+              })),
+            ]}
+            onChange={value =>
+              onChange({ restoreTest: parseStates(RESTORE_TEST_STATES, value) })
+            }
           />
           <FilterSelect
             id="stateful-apps-recommendation"

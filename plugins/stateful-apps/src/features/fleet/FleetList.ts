@@ -161,14 +161,17 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
     return { ...first, items, nextCursor: cursor };
   }
 
-  /** Drops the rows that no longer match the filters on state and protection. */
+  /** Drops the rows that no longer match the filters on state, protection and tests. */
   #matching(data: FleetData): FleetData {
-    const { state, protection } = this.#query;
+    const { state, protection, restoreTest } = this.#query;
     const items = data.items.filter(item =>
-      matchesFleetQuery(item, { state, protection }),
+      matchesFleetQuery(item, { state, protection, restoreTest }),
     );
     const total = data.total - (data.items.length - items.length);
-    return { ...data, items, total };
+    if (total === data.total) return data;
+    // A dropped row also leaves the counts of the other filters, which a reload corrects.
+    const outdatedSince = data.outdatedSince ?? data.revision;
+    return { ...data, items, total, outdatedSince };
   }
 }
 

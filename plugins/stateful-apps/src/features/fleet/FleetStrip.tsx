@@ -1,92 +1,106 @@
 import ButtonBase from '@material-ui/core/ButtonBase';
 import { makeStyles } from '@material-ui/core/styles';
 import Skeleton from '@material-ui/lab/Skeleton';
-import {
-  HEALTH_STATES,
-  HealthState,
-} from '@stateful-apps/backstage-plugin-common';
-import classNames from 'classnames';
+import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../model/appearance';
+import { countsOf } from './counts';
+import { FleetFilters } from './useFleetFilters';
 
 const useStyles = makeStyles(
   theme => ({
-    root: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(1) },
-    state: {
+    root: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(1, 1.5) },
+    group: {
       display: 'flex',
-      alignItems: 'center',
-      gap: theme.spacing(0.75),
-      padding: theme.spacing(0.75, 1.5),
+      flex: '1 1 auto',
+      minWidth: 0,
       borderRadius: theme.shape.borderRadius,
       border: `1px solid ${theme.palette.divider}`,
       backgroundColor: theme.palette.background.paper,
+    },
+    button: {
+      flex: '1 1 auto',
+      alignItems: 'flex-start',
+      gap: theme.spacing(0, 1.5),
+      padding: theme.spacing(0.75, 1),
       fontFamily: theme.typography.fontFamily,
-      fontSize: '0.875rem',
+      '& + &': { borderLeft: `1px solid ${theme.palette.divider}` },
+      '&:hover': { backgroundColor: theme.palette.action.hover },
+      '&[aria-pressed=true]': {
+        boxShadow: `inset 0 -3px ${theme.palette.primary.main}`,
+      },
       '&:focus-visible': { outline: `2px solid ${theme.palette.primary.main}` },
     },
-    chosen: {
-      borderColor: 'currentColor',
-      boxShadow: 'inset 0 0 0 1px currentColor',
+    part: {
+      display: 'flex',
+      flexDirection: 'column-reverse',
+      alignItems: 'center',
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+      '& b': {
+        display: 'flex',
+        alignItems: 'center',
+        gap: 4,
+        fontSize: '1.125rem',
+        fontVariantNumeric: 'tabular-nums',
+      },
     },
-    icon: { fontSize: '1.125rem' },
-    count: { fontWeight: 700, fontVariantNumeric: 'tabular-nums' },
-    none: { color: toneColor('quiet', theme) },
   }),
   { name: 'StatefulAppsFleetStrip' },
 );
 
-/** How many apps are in each state; choosing one filters by it. */
+const GROUPS = ['state', 'protection', 'restoreTest'] as const;
+
+/** How many apps work, are protected and are tested. Each count is a filter. */
 export function FleetStrip(props: {
-  counts: Record<HealthState, number> | undefined;
-  /** How many of the healthy apps are filling up. */
-  filling?: number;
-  chosen: HealthState | undefined;
-  onChoose: (state: HealthState | undefined) => void;
+  totals: AppListView | undefined;
+  filters: FleetFilters;
+  onChange: (change: Record<string, string | undefined>) => void;
 }) {
-  const { counts, filling = 0, chosen, onChoose } = props;
+  const { totals, filters, onChange } = props;
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
-  if (!counts) return <Skeleton width={420} height={36} />;
+  if (!totals) return <Skeleton variant="rect" height={50} />;
+  const counts = countsOf(totals, t);
   return (
-    <div className={classes.root} role="group" aria-label={t('fleet.counts')}>
-      {[...HEALTH_STATES].reverse().map(state => {
-        // One filter lists both kinds of healthy apps, so they share a button.
-        const isFilling = state === 'healthy' && filling > 0;
-        const { word, tone } = stateAppearance(
-          state,
-          t,
-          undefined,
-          isFilling ? 'VolumeFilling' : undefined,
-        );
-        const isChosen = state === chosen;
-        return (
-          <ButtonBase
-            key={state}
-            aria-pressed={isChosen}
-            onClick={() => onChoose(isChosen ? undefined : state)}
-            className={classNames(
-              classes.state,
-              counts[state] > 0 ? tones[tone] : classes.none,
-              { [classes.chosen]: isChosen },
-            )}
-          >
-            <ToneIcon tone={tone} className={classes.icon} />
-            {isFilling && (
-              <>
-                {word} <span className={classes.count}>{filling}</span>
-                {' · '}
-              </>
-            )}
-            {state === 'healthy' ? t('state.healthyOrPodsReady') : word}{' '}
-            <span className={classes.count}>
-              {counts[state] - (isFilling ? filling : 0)}
-            </span>
-          </ButtonBase>
-        );
-      })}
+    <div className={classes.root}>
+      {GROUPS.map(name => (
+        <div
+          key={name}
+          className={classes.group}
+          role="group"
+          aria-label={t(`fleet.counts.${name}`)}
+        >
+          {counts[name].map(({ value, parts }) => {
+            const isChosen = String(filters[name]) === value;
+            return (
+              <ButtonBase
+                key={value}
+                className={classes.button}
+                aria-pressed={isChosen}
+                aria-label={parts
+                  .map(it => `${it.word} ${it.count}`)
+                  .join(' · ')}
+                onClick={() =>
+                  onChange({ [name]: isChosen ? undefined : value })
+                }
+              >
+                {parts.map(({ word, tone, count }) => (
+                  <span key={word} className={classes.part}>
+                    {word}{' '}
+                    <b className={count > 0 ? tones[tone] : undefined}>
+                      {count > 0 && <ToneIcon tone={tone} fontSize="inherit" />}
+                      {count}
+                    </b>
+                  </span>
+                ))}
+              </ButtonBase>
+            );
+          })}
+        </div>
+      ))}
     </div>
   );
 }

@@ -15,24 +15,26 @@ import { fleetOrder } from './FleetList';
 import { EXTRA_COLUMNS, FleetTableRow } from './FleetTableRow';
 import { columnLabel, FleetColumn, fleetRow } from './model';
 
-/** The status takes the rest of the width. */
-const COLUMNS: ReadonlyArray<{ key: FleetColumn; width?: number | string }> = [
-  { key: 'name', width: '18%' },
-  { key: 'state' },
-  { key: 'replicas', width: 84 },
-  { key: 'storage', width: '15%' },
-  { key: 'usage', width: 68 },
-  { key: 'protection', width: '19%' },
-  { key: 'owner', width: 96 },
-];
+/** The status takes the rest of the width. A column's header has one label for each line of its cells. */
+const COLUMNS: ReadonlyArray<{ keys: FleetColumn[]; width?: number | string }> =
+  [
+    { keys: ['name'], width: '15%' },
+    { keys: ['state'] },
+    { keys: ['replicas'], width: 76 },
+    { keys: ['usage', 'storage'], width: 172 },
+    { keys: ['protection'], width: '23%' },
+    { keys: ['test'], width: 126 },
+    { keys: ['owner'], width: '8%' },
+  ];
 
 const useStyles = makeStyles(
   theme => ({
-    table: { tableLayout: 'fixed', minWidth: 740, [NARROW]: { minWidth: 0 } },
-    withExtra: { minWidth: 920, [NARROW]: { minWidth: 0 } },
+    table: { tableLayout: 'fixed', minWidth: 960, [NARROW]: { minWidth: 0 } },
+    withExtra: { minWidth: 1080, [NARROW]: { minWidth: 0 } },
     sort: {
       position: 'relative',
       minHeight: 24,
+      '& + &': { marginLeft: theme.spacing(2.5) },
       '& svg': {
         position: 'absolute',
         left: '100%',
@@ -41,6 +43,7 @@ const useStyles = makeStyles(
       },
       '&:focus-visible': { outline: `2px solid ${theme.palette.primary.main}` },
     },
+    label: { lineHeight: '24px' },
     foot: {
       display: 'flex',
       alignItems: 'center',
@@ -57,6 +60,8 @@ const useStyles = makeStyles(
 );
 
 type Sorting = Pick<AppListQuery, 'sort' | 'order'>;
+
+const isSortable = (key: FleetColumn) => key !== 'test' && key !== 'owner';
 
 /** One row for each app; rows change in place. */
 export function FleetTable(props: {
@@ -84,7 +89,7 @@ export function FleetTable(props: {
   const direction = order === 'asc' ? 'ascending' : 'descending';
   const extra = EXTRA_COLUMNS.find(key => key === sort);
   const columns: typeof COLUMNS = extra
-    ? [...COLUMNS, { key: extra, width: 116 }]
+    ? [...COLUMNS, { keys: [extra], width: 116 }]
     : COLUMNS;
   if (rows.length === 0) {
     return (
@@ -103,34 +108,40 @@ export function FleetTable(props: {
   return (
     <Paper variant="outlined">
       <DataTable
-        columns={columns.map(({ key }) => columnLabel(key, t))}
+        columns={columns.map(({ keys }) => columnLabel(keys.at(-1)!, t))}
         className={classNames(classes.table, extra && classes.withExtra)}
         aria-label={t('fleet.caption')}
         aria-busy={props.isSorting}
-        head={columns.map(({ key, width }) => (
+        head={columns.map(({ keys, width }) => (
           <th
-            key={key}
+            key={keys[0]}
             scope="col"
             style={{ width }}
-            data-sorts={key === 'owner' ? undefined : key}
-            aria-sort={key === sort ? direction : undefined}
+            data-sorts={keys.find(isSortable)}
+            aria-sort={keys.some(it => it === sort) ? direction : undefined}
           >
-            {key !== 'owner' ? (
-              <TableSortLabel
-                active={key === sort}
-                direction={key === sort ? order : 'asc'}
-                className={classes.sort}
-                onClick={() =>
-                  props.onSort({
-                    sort: key,
-                    order: key === sort && order === 'asc' ? 'desc' : undefined,
-                  })
-                }
-              >
-                {columnLabel(key, t)}
-              </TableSortLabel>
-            ) : (
-              columnLabel(key, t)
+            {keys.map(key =>
+              isSortable(key) ? (
+                <TableSortLabel
+                  key={key}
+                  active={key === sort}
+                  direction={key === sort ? order : 'asc'}
+                  className={classes.sort}
+                  onClick={() =>
+                    props.onSort({
+                      sort: key,
+                      order:
+                        key === sort && order === 'asc' ? 'desc' : undefined,
+                    })
+                  }
+                >
+                  {columnLabel(key, t)}
+                </TableSortLabel>
+              ) : (
+                <span key={key} className={classes.label}>
+                  {columnLabel(key, t)}
+                </span>
+              ),
             )}
           </th>
         ))}

@@ -5,6 +5,10 @@ import {
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  protectionStateOf,
+  restoreTestStateOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppListQuery } from '../../api';
 
 /** The list as it is shown. */
@@ -27,6 +31,22 @@ function countFilling(rows: readonly AppSummary[]): number {
   return rows.filter(it => it.isFilling).length;
 }
 
+/** The counts of all pages, after the loaded rows have changed. */
+function recount<T extends string>(
+  counts: Record<T, number>,
+  [before, after]: AppSummary[][],
+  keyOf: (row: AppSummary) => T | undefined,
+): Record<T, number> {
+  const next = { ...counts };
+  const add = (row: AppSummary, amount: number) => {
+    const key = keyOf(row);
+    if (key) next[key] += amount;
+  };
+  before.forEach(row => add(row, -1));
+  after.forEach(row => add(row, 1));
+  return next;
+}
+
 /**
  * Applies changes in place. Rows keep their entities and owners, because the
  * stream has no catalog data.
@@ -39,30 +59,28 @@ export function applyFleetChanges(
     message.changed.map(item => [item.id, item] as const),
   );
   const removed = new Set(message.removed.map(stringifyAppRef));
-  const counts = { ...data.counts };
-  let { total } = data;
   const items: AppSummary[] = [];
   for (const item of data.items) {
-    if (removed.delete(item.id)) {
-      counts[item.state] -= 1;
-      total -= 1;
-      continue;
-    }
+    if (removed.delete(item.id)) continue;
     const { entityRefs, owners } = item;
     const next = { ...(changed.get(item.id) ?? item), entityRefs, owners };
     changed.delete(item.id);
-    counts[item.state] -= 1;
-    counts[next.state] += 1;
     items.push(next);
   }
   const isBeyond = changed.size > 0 || removed.size > 0;
+  const rows = [data.items, items];
+  const { protection, restoreTests } = data;
   return {
     ...data,
     items,
-    counts,
+    counts: recount(data.counts, rows, it => it.state),
+    protection: protection && recount(protection, rows, protectionStateOf),
+    restoreTests:
+      restoreTests &&
+      recount(restoreTests, rows, it => restoreTestStateOf(it.protection)),
     filling:
       (data.filling ?? 0) + countFilling(items) - countFilling(data.items),
-    total,
+    total: data.total + items.length - data.items.length,
     revision: message.revision,
     asOf: message.asOf,
     sentAt: message.sentAt,
@@ -93,7 +111,9 @@ export function matchesFleetQuery(
     (query.namespace ?? namespace) === namespace &&
     (query.kind ?? kind) === kind &&
     (query.state ?? state) === state &&
-    (query.protection?.includes(row.protection?.state ?? 'unknown') ?? true) &&
+    (query.protection?.includes(protectionStateOf(row)) ?? true) &&
+    (query.restoreTest?.some(it => it === restoreTestStateOf(row.protection)) ??
+      true) &&
     isFound
   );
 }

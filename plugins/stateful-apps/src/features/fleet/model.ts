@@ -15,7 +15,7 @@ import { Translate } from '../../translations/Translate';
 import { NEARLY_FULL } from '../board/model/usage';
 
 /** A column of the fleet page. */
-export type FleetColumn = Exclude<AppSortKey, 'backup'> | 'owner';
+export type FleetColumn = Exclude<AppSortKey, 'backup'> | 'test' | 'owner';
 
 /** The header of a column. */
 export function columnLabel(column: FleetColumn, t: Translate): string {
@@ -42,7 +42,7 @@ export interface FleetRow {
   storage: string;
   storageTone: Tone;
   /** How full the fullest PVC is. */
-  usage: string;
+  usedPercent?: number;
   usageTone: Tone;
   entityRefs: string[];
   owners?: string[];
@@ -86,9 +86,8 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     storageTone: storage.tone,
     since:
       state === 'healthy' ? undefined : (summary.since ?? summary.changedAt),
-    usage:
-      usedPercent === undefined ? t('fleet.notChanged') : `${usedPercent}%`,
-    usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'plain',
+    usedPercent,
+    usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'quiet',
     entityRefs,
     boardPath: [ref.cluster, ref.namespace, ref.name]
       .map(encodeURIComponent)

@@ -25,6 +25,20 @@ function listOf(statuses: object[]) {
   );
 }
 
+it('moves a streamed app between the counts of protection and tests', () => {
+  const protection = { state: 'failing', test: { state: 'failed' } };
+  const restoreTests = { never: 1, failed: 0 };
+  const list = applyFleetChanges(appList([base], { restoreTests }), {
+    type: 'changes',
+    changed: appList([{ ...base, protection }]).items,
+    removed: [],
+  });
+  expect(list).toMatchObject({
+    protection: { failing: 1, unknown: 0, unprotected: 0 },
+    restoreTests: { never: 0, failed: 1 },
+  });
+});
+
 it('has the label of every app that needs attention, in the order of the rows, also after streamed changes', async () => {
   await fc.assert(
     fc.property(

@@ -3,6 +3,7 @@ import {
   HEALTH_STATES,
   HealthState,
   PROTECTION_STATES,
+  RESTORE_TEST_STATES,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   ADVICE_REASONS,
@@ -24,6 +25,7 @@ export type FleetFilters = Pick<
   | 'mine'
   | 'node'
   | 'protection'
+  | 'restoreTest'
   | 'recommendation'
   | 'sort'
   | 'order'
@@ -36,15 +38,18 @@ export const APP_KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 export const SORT_KEYS = APP_SORT_KEYS.filter(it => it !== 'backup');
 
 /** The states in a comma-separated list, unless it has an unknown one. */
-export function parseProtection(text = ''): FleetFilters['protection'] {
-  const names = new Set(text.split(','));
-  const states = PROTECTION_STATES.filter(it => names.has(it));
+export function parseStates<T extends string>(
+  known: readonly T[],
+  text?: string | null,
+): T[] | undefined {
+  const names = new Set((text ?? '').split(','));
+  const states = known.filter(it => names.has(it));
   return states.length === names.size ? states : undefined;
 }
 
 /** A value in the URL that a filter does not know. */
 export interface UnknownFilter {
-  name: 'recommendation' | 'protection' | 'kind' | 'state' | 'sort' | 'order';
+  name: keyof FleetFilters;
   value: string;
 }
 
@@ -69,7 +74,11 @@ export function useFleetFilters(): [
       owner: parameters.get('owner') || undefined,
       mine: parameters.get('mine') === 'true' || undefined,
       node: parameters.get('node') || undefined,
-      protection: parseProtection(parameters.get('protection') ?? ''),
+      protection: parseStates(PROTECTION_STATES, parameters.get('protection')),
+      restoreTest: parseStates(
+        RESTORE_TEST_STATES,
+        parameters.get('restoreTest'),
+      ),
       recommendation: ADVICE_REASONS.find(
         it => it === parameters.get('recommendation'),
       ),
@@ -93,7 +102,15 @@ export function useFleetFilters(): [
       { replace: true },
     );
   const unknown = (
-    ['kind', 'state', 'protection', 'recommendation', 'sort', 'order'] as const
+    [
+      'kind',
+      'state',
+      'protection',
+      'restoreTest',
+      'recommendation',
+      'sort',
+      'order',
+    ] as const
   ).flatMap(name => {
     const value = parameters.get(name);
     return value && !filters[name] ? [{ name, value }] : [];

@@ -12,6 +12,7 @@ import { entity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { mockServer } from '../../__testUtils__/mockServer';
+import { namedApp } from '../../__testUtils__/namedApp';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import plugin from '../../index';
@@ -35,6 +36,20 @@ it("lists a group's apps that are not healthy", async () => {
   expect(screen.queryByText(/incomplete/)).not.toBeInTheDocument();
   expect(backend.listsAsked[0].get('owner')).toBe('group:default/shop');
   await expectNoViolations(container);
+});
+
+it('lists a working app whose protection fails', async () => {
+  const failing = { state: 'failing', reason: 'The test failed. Fix it.' };
+  const bare = { state: 'unprotected', reason: 'Nothing is scheduled.' };
+  showGroup(
+    new FakeBackend([
+      appView(2, { protection: failing }),
+      namedApp('bare', { protection: bare }),
+    ]),
+  );
+  expect(await screen.findByText('Protection: Failing')).toBeInTheDocument();
+  expect(screen.getByText('The test failed.')).toBeInTheDocument();
+  expect(screen.queryByText(/No failure found|Nothing is/)).toBeNull();
 });
 
 it.each([
@@ -119,5 +134,11 @@ it("is a widget of the home page, with the user's apps", async () => {
   ).toHaveAttribute('href', '/stateful-apps?mine=true');
   expect(screen.getByText('My stateful apps')).toBeInTheDocument();
   expect(screen.getByText(/No failure found in 1 app/)).toBeInTheDocument();
+  expect(
+    screen.getByRole('link', { name: '1 app is not protected.' }),
+  ).toHaveAttribute(
+    'href',
+    '/stateful-apps?mine=true&protection=failing,unprotected,local,unknown',
+  );
   expect(backend.listsAsked[0].get('mine')).toBe('true');
 });

@@ -17,11 +17,13 @@ import { LiveAge } from '../../components/LiveAge';
 import { ScopedStyles } from '../../components/ScopedStyles';
 import { useIsOutdated } from '../../components/useIsOutdated';
 import { useAccess } from '../../hooks/useAccess';
+import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { sendTimeOf } from '../../live/LiveSource';
 import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
 import { failureModel } from '../../model/failureModel';
+import { NOT_PROTECTED } from '../../model/protectionAnswer';
 import { troublesOf } from '../../model/troubles';
 import { rootRouteRef } from '../../routes';
 import { DeletedAppAlert } from '../deletedApps/DeletedApp';
@@ -37,7 +39,7 @@ function useOwnedApps(owner: string | undefined): LiveState<AppListView> {
   const store = sharedStore<AppListView, never>(api, `owned:${owner}`, () => ({
     source: {
       load: async signal => {
-        // One more row shows whether apps that are filling up are left out.
+        // One more row shows whether apps that need attention are left out.
         const query = {
           limit: MAX_LINES + 1,
           owner,
@@ -81,18 +83,33 @@ function OwnedAppList({ owner }: { owner?: string }) {
     clusters,
     problems,
     loading,
+    protection,
     deleted = [],
   } = state.data;
-  const troubled = items.filter(it => it.state !== 'healthy' || it.isFilling);
-  const totals = troublesOf(state.data, t)
+  const troubled = items.filter(
+    it =>
+      it.state !== 'healthy' ||
+      it.isFilling ||
+      it.protection?.state === 'failing',
+  );
+  const failing = {
+    word: t('fleet.counts.failing'),
+    count: protection?.failing,
+  };
+  const totals = [...troublesOf(state.data, t), failing]
+    .filter(it => it.count)
     .map(it => `${it.word} ${it.count}`)
     .join(', ');
+  const lacking = NOT_PROTECTED.reduce(
+    (sum, it) => sum + (protection?.[it] ?? 0),
+    0,
+  );
   const mayLackAccess = access.isDenied(statefulAppsAppReadPermission);
   const isIncomplete =
     loading || problems?.length || clusters.some(it => it.state !== 'live');
   const filter = new URLSearchParams(owner ? { owner } : { mine: 'true' });
   return (
-    <>
+    <ServerClock.Provider value={state.ahead ?? 0}>
       {Boolean(isIncomplete) && (
         <Alert severity="warning" style={{ marginBottom: 8 }}>
           {t('owned.incomplete')}
@@ -115,6 +132,16 @@ function OwnedAppList({ owner }: { owner?: string }) {
         {troubled.length + deleted.length === 0 &&
           (total > 0 ? t('owned.fine', { count: total }) : t('owned.none'))}
         {troubled.length > MAX_LINES && t('owned.more', { totals })}{' '}
+        {fleetPath && lacking > 0 && (
+          <>
+            <Link
+              to={`${fleetPath}?${filter}&protection=${NOT_PROTECTED}`}
+              underline="always"
+            >
+              {t('owned.lacking', { count: lacking })}
+            </Link>{' '}
+          </>
+        )}
         {mayLackAccess && t('owned.onlyReadable')}{' '}
         {fleetPath && total > 0 && (
           <Link to={`${fleetPath}?${filter}`} underline="always">
@@ -123,11 +150,11 @@ function OwnedAppList({ owner }: { owner?: string }) {
         )}{' '}
         {isOutdated && <LiveAge state={state} />}
       </Typography>
-    </>
+    </ServerClock.Provider>
   );
 }
 
-/** The apps that are not healthy, of an owner or, without one, of the user. */
+/** The apps that need attention, of an owner or, without one, of the user. */
 export function OwnedApps({ owner }: { owner?: string }) {
   return (
     <ScopedStyles>

@@ -1,12 +1,10 @@
-import { useApi } from '@backstage/core-plugin-api';
 import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import {
   restoreTestStateOf,
   shownStatus,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { StatefulAppsApi, statefulAppsApiRef } from '../../api/StatefulAppsApi';
-import { useText } from '../../hooks/useText';
-import { CsvButton, csvOf } from './CsvButton';
+import { StatefulAppsApi } from '../../api/StatefulAppsApi';
+import { csvOf } from './csv';
 import { FleetFilters } from './useFleetFilters';
 
 /** The headers are not translated, because scripts read them. */
@@ -66,24 +64,5 @@ export function fleetCsv(
       limit: 200,
       cursor,
     }),
-  );
-}
-
-/** Saves the apps that match the filters. */
-export function ExportButton({
-  filters,
-  isIncomplete,
-}: {
-  filters: FleetFilters;
-  isIncomplete: boolean;
-}) {
-  const api = useApi(statefulAppsApiRef);
-  const t = useText();
-  return (
-    <CsvButton
-      label={t('fleet.export')}
-      file={`stateful-apps${isIncomplete ? '-incomplete' : ''}.csv`}
-      load={() => fleetCsv(api, filters)}
-    />
   );
 }

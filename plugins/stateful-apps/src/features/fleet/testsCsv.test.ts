@@ -1,4 +1,4 @@
-import { testsCsv } from './ExportTestsButton';
+import { testsCsv } from './testsCsv';
 
 it('exports every page of a year, with text as text and files as readable', async () => {
   const record = (test: object) => ({

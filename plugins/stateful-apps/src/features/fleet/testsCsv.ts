@@ -1,9 +1,7 @@
-import { useApi } from '@backstage/core-plugin-api';
 import { RestoreTestRecord } from '@stateful-apps/backstage-plugin-common';
-import { RestoreTestsApi, statefulAppsApiRef } from '../../api/StatefulAppsApi';
-import { useText } from '../../hooks/useText';
+import { RestoreTestsApi } from '../../api/StatefulAppsApi';
 import { resultOf } from '../protection/testModel';
-import { CsvButton, csvOf } from './CsvButton';
+import { csvOf } from './csv';
 
 const YEAR_MS = 366 * 24 * 3_600_000;
 
@@ -40,19 +38,4 @@ export function testsCsv(
 ): Promise<string> {
   const since = new Date(now - YEAR_MS).toISOString();
   return csvOf(COLUMNS, cursor => api.listAll({ since, limit: 500, cursor }));
-}
-
-/** Saves a year of results for an auditor. The fleet's filters do not apply. */
-export function ExportTestsButton() {
-  const tests = useApi(statefulAppsApiRef).restoreTests;
-  const t = useText();
-  if (!tests) return null;
-  return (
-    <CsvButton
-      label={t('restoreTests.export')}
-      title={t('restoreTests.exportHelp')}
-      file="restore-tests.csv"
-      load={() => testsCsv(tests, Date.now())}
-    />
-  );
 }

@@ -1,4 +1,4 @@
-import { fleetCsv } from './ExportButton';
+import { fleetCsv } from './fleetCsv';
 
 it('exports every page of the filter, and no formula', async () => {
   const sentences = ['=1+1', ' @a', 'b;-c', 'a "quote", too'];
