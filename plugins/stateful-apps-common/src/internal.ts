@@ -279,6 +279,8 @@ export * from './setup/grants';
 /** @internal */
 export * from './setup/tokenExpiry';
 /** @internal */
+export * from './lib/timestamps';
+/** @internal */
 export * from './views/containerDirectory';
 /** @internal */
 export * from './views/dataSurvival';

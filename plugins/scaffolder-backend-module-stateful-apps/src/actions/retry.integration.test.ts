@@ -4,7 +4,7 @@ import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 
 const ref = { cluster: 'practice', namespace: 'course', name: 'consul' };
 const OLD =
-  /^This attempt changed nothing: .* Approved by user:default\/bob at .*, and ended at 2026-11-23 08:00:00 UTC\./;
+  /^This attempt changed nothing: .* Approved by user:default\/bob at .*, and ended at Nov 23, 2026, 08:00 UTC\./;
 const ENDED = {
   approvedBy: 'user:default/bob',
   endedAt: '2026-11-23T08:00:00Z',

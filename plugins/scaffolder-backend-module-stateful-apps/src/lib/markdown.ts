@@ -1,19 +1,17 @@
-import { escapeMarkdown } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  escapeMarkdown,
+  withUtcTimes,
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** Escaping would break a command in backticks, or a URL. */
 const VERBATIM = /(`[^`\n]+`|https?:\/\/[\w./:?=&%+-]+)/;
-
-/** A timestamp in prose. In a command, it follows `=` or a quote. */
-const TIMESTAMP = /(?<= )(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)(?:\.\d+)?Z/g;
 
 /** A message as Markdown, in which outside text stays text. */
 export function toMarkdown(text: string): string {
   return text
     .split(VERBATIM)
     .map((part, at) =>
-      at % 2 === 0
-        ? escapeMarkdown(part.replace(TIMESTAMP, '$1 $2 UTC'))
-        : part,
+      at % 2 === 0 ? escapeMarkdown(withUtcTimes(part)) : part,
     )
     .join('');
 }

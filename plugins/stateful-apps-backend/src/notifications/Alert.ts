@@ -1,4 +1,5 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
+import { withUtcTimes } from '@stateful-apps/backstage-plugin-common/internal';
 import { Finding, Notice, Waiting } from '@stateful-apps/engine/notifications';
 import type { Recipients } from '../auth/OwnerCheck';
 import { AlertKey, AlertRow } from './AlertTable';
@@ -45,8 +46,8 @@ export function toNotification(
   return {
     recipients: { type: 'entity', entityRef },
     payload: {
-      title: title.slice(0, MAX_TITLE),
-      description,
+      title: withUtcTimes(title).slice(0, MAX_TITLE),
+      description: withUtcTimes(description),
       severity,
       link,
       topic,

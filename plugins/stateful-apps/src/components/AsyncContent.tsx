@@ -3,9 +3,9 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import { ReactNode } from 'react';
 import { errorMessage } from '../api/errors';
+import { Sentence } from './Time';
 import { QueryResult } from '../hooks/useAppQuery';
 import { useText } from '../hooks/useText';
-import { formatTime } from '../model/format';
 import { visibleText } from '../model/text';
 import { Button } from './Button';
 
@@ -62,9 +62,11 @@ export function AsyncContent<TValue extends { asOf: string }>(props: {
             </Button>
           }
         >
-          {value
-            ? t(`${of}.stale`, { message, time: formatTime(value.asOf) })
-            : t(`${of}.failed`, { message })}
+          {value ? (
+            <Sentence text={t(`${of}.stale`, { message, time: value.asOf })} />
+          ) : (
+            t(`${of}.failed`, { message })
+          )}
         </Alert>
       )}
       {value && children(value)}

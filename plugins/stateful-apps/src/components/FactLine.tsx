@@ -43,7 +43,9 @@ function SourceTooltip(props: {
   const { detail, sources } = props.fact;
   const classes = useSourceTooltipStyles();
   const t = useText();
-  const times = new Set(sources.map(({ at = asOf }) => formatTime(at)));
+  const times = new Set(
+    sources.map(({ at = asOf }) => formatTime(at, { seconds: true })),
+  );
   // A status can have several values from one field.
   const fields = new Map(sources.map(it => [`${it.object}/${it.field}`, it]));
   return (

@@ -75,6 +75,6 @@ export function evidenceRows(
     object: visibleText(object),
     field: visibleText(field),
     value: visibleText(value),
-    at: formatTime(at ?? asOf),
+    at: formatTime(at ?? asOf, { seconds: true }),
   }));
 }

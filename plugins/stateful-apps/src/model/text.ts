@@ -1,5 +1,8 @@
 import { AppSummary } from '@stateful-apps/backstage-plugin-common';
-import { decodeIdentityStates } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  decodeIdentityStates,
+  replaceTimestamps,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 import { appAppearance } from './appearance';
 import { formatExactTime, formatTime } from './format';
@@ -29,21 +32,22 @@ export function visibleText(text: string): string {
   });
 }
 
-const TIMESTAMP = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
-
 /**
  * A backend sentence for display, with its timestamps in local time like all
  * others on the page.
  */
 export function visibleSentence(sentence: string): string {
-  return visibleText(sentence).replace(TIMESTAMP, instant =>
-    formatTime(instant),
-  );
+  return replaceTimestamps(visibleText(sentence), formatTime);
 }
 
 /** The tooltip of a sentence: its timestamps in full, if it has any. */
 export function exactTimesIn(sentence = ''): string | undefined {
-  return sentence.match(TIMESTAMP)?.map(formatExactTime).join('\n');
+  const times = new Set<string>();
+  replaceTimestamps(sentence, instant => {
+    times.add(formatExactTime(instant));
+    return instant;
+  });
+  return [...times].join('\n') || undefined;
 }
 
 /**

@@ -54,7 +54,7 @@ it.each<[string, (app: SimulatedApp) => void]>([
   await rig.pass(MINUTE);
   expect(rig.protectionOf(app)).toMatchObject({
     state: 'unknown',
-    reason: expect.stringMatching(/starts at 2027-01-05 10:10 UTC\.$/),
+    reason: expect.stringMatching(/starts at 2027-01-05T10:10:[\d.]+Z\.$/),
   });
   expect(await awaitNextRun(app)).toBeLessThan(10 * MINUTE);
   await rig.pass(MINUTE);

@@ -39,7 +39,7 @@ function describeNextRun({ saves, timing }: OwnSchedule, now: number): string {
   if (isRunning) return ` The next ${saves} has not finished yet.`;
   if (!nextAt) return '';
   return Date.parse(nextAt) > now
-    ? ` The next ${saves} starts at ${nextAt.slice(0, 16).replace('T', ' ')} UTC.`
+    ? ` The next ${saves} starts at ${nextAt}.`
     : ` The next ${saves} is due.`;
 }
 

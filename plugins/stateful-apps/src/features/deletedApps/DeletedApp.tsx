@@ -19,9 +19,9 @@ import { lazy, Suspense, useReducer } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
 import { Section } from '../../components/Section';
+import { Sentence } from '../../components/Time';
 import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ToolRestores } from '../protection/ToolRestores';
 import { DeletedSets } from './DeletedSets';
@@ -73,8 +73,8 @@ export function DeletedAppAlert(props: {
       <AlertTitle>
         {t('deletedApp.title', { app: visibleText(formatAppName(ref)) })}
       </AlertTitle>
+      <Sentence text={t('deletedApp.since', { time: deletedAt })} />{' '}
       {[
-        t('deletedApp.since', { time: formatTime(deletedAt) }),
         claims.length > 0 && t('deletedApp.claims', { count: claims.length }),
         volumes.length > 0 &&
           t('deletedApp.volumes', { count: volumes.length }),

@@ -3,8 +3,8 @@ import Typography from '@material-ui/core/Typography';
 import { AppRemains } from '@stateful-apps/backstage-plugin-common';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { Time } from '../../components/Time';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 
 const SHOWN = 5;
@@ -24,7 +24,7 @@ export function NewestBackups(props: {
         columns={[t('deletedApp.takenAt'), t('deletedApp.id')]}
         rows={props.backups.slice(0, SHOWN).map(({ id, createdAt }) => ({
           key: id,
-          cells: [formatTime(createdAt), visibleText(id)],
+          cells: [<Time instant={createdAt} />, visibleText(id)],
         }))}
       />
       <Box mt={1}>

@@ -9,8 +9,8 @@ import { AsyncContent } from '../../components/AsyncContent';
 import { SmallTable } from '../../components/SmallTable';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { Sentence } from '../../components/Time';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { forecastModel } from './model';
 import { useForecast } from './useForecast';
 
@@ -61,7 +61,7 @@ function ForecastResult({ forecast }: { forecast: ForecastView }) {
         </span>
       </Typography>
       <Typography className={classes.asOf}>
-        {t('whatIf.asOf', { time: formatTime(forecast.asOf) })}{' '}
+        <Sentence text={t('whatIf.asOf', { time: forecast.asOf })} />{' '}
         {forecast.notChecked
           ?.map(what => t('whatIf.notChecked', { what }))
           .join(' ')}

@@ -14,9 +14,9 @@ import { AsyncContent } from '../../components/AsyncContent';
 import { Section } from '../../components/Section';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { Sentence } from '../../components/Time';
 import { useAppQuery } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
 
 const TONES = {
@@ -113,11 +113,15 @@ function Results({ view }: { view: AppView }) {
               </Button>
             )}
             <Typography variant="body2" aria-live="polite">
-              {check
-                ? t('whatIf.recovery.checkedAt', {
-                    time: formatTime(check.checkedAt),
-                  })
-                : t('whatIf.recovery.never')}{' '}
+              {check ? (
+                <Sentence
+                  text={t('whatIf.recovery.checkedAt', {
+                    time: check.checkedAt,
+                  })}
+                />
+              ) : (
+                t('whatIf.recovery.never')
+              )}{' '}
               {skipped}
             </Typography>
           </div>

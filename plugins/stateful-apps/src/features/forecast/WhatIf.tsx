@@ -5,8 +5,8 @@ import { AsyncContent } from '../../components/AsyncContent';
 import { Collapsible } from '../../components/Collapsible';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { Sentence } from '../../components/Time';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
 import { drainRows } from './model';
 import { RecoveryCheck } from './RecoveryCheck';
@@ -26,7 +26,7 @@ function DrainOrder({ view }: { view: AppView }) {
             {visibleSentence(order.sentence)}
           </Typography>
           <Typography variant="body2" color="textSecondary">
-            {t('whatIf.asOf', { time: formatTime(order.asOf) })}
+            <Sentence text={t('whatIf.asOf', { time: order.asOf })} />
           </Typography>
           {order.nodes.length > 0 && (
             <SmallTable

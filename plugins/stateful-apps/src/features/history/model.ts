@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Checked, stateAppearance } from '../../model/appearance';
 import { formatAge, formatTime } from '../../model/format';
-import { visibleText } from '../../model/text';
+import { visibleSentence } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
 /** A period or an event that the cursor can stop at. A period without a state was not observed. */
@@ -111,8 +111,11 @@ function periods(
       : t('history.notObserved');
     const text = t('history.span', {
       state: isLeader ? t('history.asLeader', { state: word }) : word,
-      from: formatTime(span.from),
-      to: span.to === trends.asOf ? t('trends.now') : formatTime(span.to),
+      from: formatTime(span.from, { seconds: true }),
+      to:
+        span.to === trends.asOf
+          ? t('trends.now')
+          : formatTime(span.to, { seconds: true }),
       duration: formatAge(to - from, t),
     });
     items.push({ from, to, state, isLeader, text });
@@ -130,7 +133,10 @@ function periods(
 function mark({ at, type, message }: TrendEvent, t: Translate): LaneItem {
   const key = type === 'backup-failed' ? 'backupFailed' : type;
   const event = t(`history.event.${key}`);
-  const title = t('history.mark', { event, time: formatTime(at) });
-  const text = message ? `${title} ${visibleText(message)}` : title;
+  const title = t('history.mark', {
+    event,
+    time: formatTime(at, { seconds: true }),
+  });
+  const text = message ? `${title} ${visibleSentence(message)}` : title;
   return { from: Date.parse(at), to: Date.parse(at), event: type, text };
 }

@@ -13,8 +13,8 @@ import { AsyncContent } from '../../components/AsyncContent';
 import { Owners } from '../../components/Owners';
 import { SmallTable } from '../../components/SmallTable';
 import { TextButton } from '../../components/TextButton';
+import { Sentence } from '../../components/Time';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { appName, boardPath, subjectOf, UrlQuestion } from './model';
 import { Label, PartialWarning, useNodesStyles } from './parts';
@@ -173,7 +173,7 @@ export function ClusterAnswer(props: {
                 )}
               <Typography variant="caption" component="p">
                 {view.notCovered}{' '}
-                {t('whatIf.asOf', { time: formatTime(view.asOf) })}
+                <Sentence text={t('whatIf.asOf', { time: view.asOf })} />
               </Typography>
             </>
           );

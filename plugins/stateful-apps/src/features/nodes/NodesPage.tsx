@@ -9,8 +9,8 @@ import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import { statefulAppsApiRef } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
 import { FleetViews } from '../../components/FleetViews';
+import { Sentence } from '../../components/Time';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { OpenManual } from '../manual/ReasonLink';
 import { ClusterAnswer } from './ClusterAnswer';
 import {
@@ -108,8 +108,9 @@ function ClusterNodes({
         onRefresh={() => setRefreshes(refreshes + 1)}
       />
       <Typography variant="body2" gutterBottom>
-        {nodes.value &&
-          t('whatIf.asOf', { time: formatTime(nodes.value.asOf) })}
+        {nodes.value && (
+          <Sentence text={t('whatIf.asOf', { time: nodes.value.asOf })} />
+        )}
       </Typography>
       {question && (
         <ClusterAnswer

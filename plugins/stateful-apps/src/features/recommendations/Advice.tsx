@@ -10,9 +10,9 @@ import { StatefulAppsApi } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
 import { Collapsible } from '../../components/Collapsible';
 import { Section } from '../../components/Section';
+import { Sentence } from '../../components/Time';
 import { useAppQuery } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { AdviceEntry } from './AdviceEntry';
 import { adviceModel } from './model';
@@ -111,7 +111,7 @@ function LoadedAdvice({ advice }: { advice: AdviceView }) {
         </>
       )}
       <Typography variant="body2" color="textSecondary">
-        {t('advice.asOf', { time: formatTime(asOf) })}
+        <Sentence text={t('advice.asOf', { time: asOf })} />
       </Typography>
     </>
   );

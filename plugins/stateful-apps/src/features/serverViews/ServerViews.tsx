@@ -10,9 +10,9 @@ import { AsyncContent } from '../../components/AsyncContent';
 import { Section } from '../../components/Section';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { Sentence } from '../../components/Time';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { AnswersTable } from './AnswersTable';
 import { serverViewsModel } from './model';
 
@@ -72,7 +72,7 @@ function ServerComparison({ views }: { views: ServerViewsView }) {
         {summary.text}
       </Typography>
       <Typography className={classes.asOf}>
-        {t('serverViews.asOf', { time: formatTime(views.asOf) })}
+        <Sentence text={t('serverViews.asOf', { time: views.asOf })} />
       </Typography>
       {differences.length > 0 && (
         <>

@@ -165,7 +165,10 @@ function raftTable(
     ],
     rows: answered.map(server => {
       const texts = raftTexts(server, t);
-      const at = { text: formatTime(server.at!), tone: 'quiet' as const };
+      const at = {
+        text: formatTime(server.at!, { seconds: true }),
+        tone: 'quiet' as const,
+      };
       return {
         key: String(server.ordinal),
         name: visibleText(server.name),

@@ -9,7 +9,7 @@ import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
+import { visibleSentence, visibleText } from '../../model/text';
 import { GuideLinks } from '../manual/GuideLinks';
 import { SETUP_TONES } from './model';
 
@@ -87,7 +87,7 @@ export function CheckTable(props: { cluster?: string; checks: SetupCheck[] }) {
               </td>
               <th scope="row">{visibleText(title)}</th>
               <td>
-                <GuideLinks text={visibleText(message)} />
+                <GuideLinks text={visibleSentence(message)} />
                 {fix && (
                   <p className={classes.fix}>
                     <strong>{t('setup.fix')}</strong>{' '}

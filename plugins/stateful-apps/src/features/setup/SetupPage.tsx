@@ -11,9 +11,9 @@ import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import { statefulAppsApiRef } from '../../api';
 import { Button } from '../../components/Button';
 import { StateMessage } from '../../components/StateMessage';
+import { Sentence } from '../../components/Time';
 import { useText } from '../../hooks/useText';
 import { failureModel } from '../../model/failureModel';
-import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { OpenManual } from '../manual/ReasonLink';
 import { CheckTable } from './CheckTable';
@@ -28,7 +28,7 @@ function Summary({ view }: { view: SetupView }) {
     >
       <Typography gutterBottom>{tallyText(view, t)}</Typography>
       <Typography variant="body2">
-        {t('setup.asOf', { time: formatTime(view.asOf) })}
+        <Sentence text={t('setup.asOf', { time: view.asOf })} />
       </Typography>
     </StateMessage>
   );

@@ -121,7 +121,7 @@ function withPageRestore(
     );
   if (!snapshot) return next;
   return operatorStep(
-    `${next.sentence} If the page was there at ${snapshot.takenAt}, you can restore VolumeSnapshot ${snapshot.name} instead.`,
+    `${next.sentence} If the page was there at ${snapshot.takenAt}, you can restore the snapshot of that time instead.`,
     next.command,
     restoreRequest(context, snapshot),
   );
@@ -166,11 +166,11 @@ export function replicaStep(
   if (lacksStorageClass(item, reason))
     return {
       ...next,
-      sentence: `${next.sentence} The new volume starts empty. To get the data back, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt}.`,
+      sentence: `${next.sentence} The new volume starts empty. To get the data back, restore the snapshot from ${snapshot.takenAt}.`,
     };
   return {
     ...next,
-    sentence: `If the volume does not return, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt} onto a new one. Otherwise: ${next.sentence}`,
+    sentence: `If the volume does not return, restore the snapshot from ${snapshot.takenAt} onto a new one. Otherwise: ${next.sentence}`,
     requests: [
       restoreRequest(item.context, snapshot),
       ...(next.requests ?? []),

@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { DataTable } from '../../../components/DataTable';
 import { TextButton } from '../../../components/TextButton';
 import { useToneStyles } from '../../../components/useToneStyles';
+import { Sentence, Time } from '../../../components/Time';
 import { useText } from '../../../hooks/useText';
-import { formatTime } from '../../../model/format';
 import { visibleText } from '../../../model/text';
 
 const TONES = { running: 'plain', succeeded: 'good', failed: 'bad' } as const;
@@ -20,11 +20,13 @@ export function ScheduledRuns({ runs }: { runs: readonly BackupRun[] }) {
   return (
     <div>
       <Typography variant="body2" component="span">
-        {t('timeline.runs.summary', {
-          since: formatTime(runs[runs.length - 1].startedAt),
-          succeeded: count('succeeded'),
-          failed: count('failed'),
-        })}
+        <Sentence
+          text={t('timeline.runs.summary', {
+            since: runs[runs.length - 1].startedAt,
+            succeeded: count('succeeded'),
+            failed: count('failed'),
+          })}
+        />
       </Typography>{' '}
       <TextButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {t(isOpen ? 'timeline.runs.fold' : 'timeline.runs.unfold', {
@@ -43,7 +45,7 @@ export function ScheduledRuns({ runs }: { runs: readonly BackupRun[] }) {
           {runs.map(({ id, startedAt, state, error, backupId }) => (
             <tr key={id}>
               <td>
-                <time dateTime={startedAt}>{formatTime(startedAt)}</time>
+                <Time instant={startedAt} />
               </td>
               <td className={tones[TONES[state]]}>
                 {t(`timeline.runs.${state}`)}

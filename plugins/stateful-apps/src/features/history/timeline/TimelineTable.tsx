@@ -12,6 +12,7 @@ import { ToneIcon } from '../../../components/ToneIcon';
 import { useFactNavigation } from '../../../components/useFactNavigation';
 import { UserLink } from '../../../components/UserLink';
 import { useToneStyles } from '../../../components/useToneStyles';
+import { Time } from '../../../components/Time';
 import { useText } from '../../../hooks/useText';
 import { visibleText } from '../../../model/text';
 import { useOpenRepair } from '../../operations/useOpenRepair';
@@ -38,7 +39,7 @@ const useTimelineRowStyles = makeStyles(
 /** One entry of a timeline. */
 const TimelineRow = memo(
   (props: { row: TimelineRowModel; link?: string; fold?: ReactNode }) => {
-    const { time, at, state, about, what, initiator } = props.row;
+    const { at, state, about, what, initiator } = props.row;
     const { link } = props;
     const t = useText();
     const classes = useTimelineRowStyles();
@@ -46,7 +47,7 @@ const TimelineRow = memo(
     return (
       <tr>
         <td className={classes.time}>
-          <time dateTime={at}>{time}</time>
+          <Time seconds instant={at} />
         </td>
         <td className={classNames(state && [classes.band, tones[state.tone]])}>
           {state && (

@@ -2,7 +2,6 @@ import { AppRef, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { escapeMarkdown } from '@stateful-apps/backstage-plugin-common/internal';
 import { Checked, stateAppearance, Tone } from '../../../model/appearance';
 import { createFact, Fact } from '../../../model/Fact';
-import { formatTime } from '../../../model/format';
 import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
@@ -10,7 +9,6 @@ import { Translate } from '../../../translations/Translate';
 export interface TimelineRowModel {
   key: string;
   at: string;
-  time: string;
   /** The app's status at this entry, if it is known. */
   state?: { word: string; tone: Tone; isNew: boolean };
   about: string;
@@ -40,7 +38,6 @@ export function timelineModel(
       return {
         key: [at, lane, ordinal, reason, entry.sentence].join(' '),
         at,
-        time: formatTime(at),
         ...(state && {
           state: {
             ...stateAppearance(state, t, checked, code),

@@ -148,7 +148,9 @@ function Plot({ trends, metric, title, unit, isDiscrete }: Props) {
   const distance = (step: number) =>
     Math.abs(timeOf(step) - (cursorAt ?? timeOf(filled[filled.length - 1])));
   const cursor = stops.reduce((a, b) => (distance(b) < distance(a) ? b : a));
-  const time = formatTime(new Date(timeOf(cursor)).toISOString());
+  const time = formatTime(new Date(timeOf(cursor)).toISOString(), {
+    seconds: true,
+  });
   const values = series.map(it => `${it.name}: ${format(it.values[cursor])}`);
 
   function onKeyDown(event: KeyboardEvent) {
