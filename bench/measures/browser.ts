@@ -11,7 +11,7 @@ const ENTITY = '/catalog/default/component/consul';
 /** Each has a timer of its own. */
 const POLLING_PAGES = [
   '/stateful-apps/nodes',
-  `${ENTITY}/stateful?tab=backups`,
+  `${ENTITY}/stateful?tab=protection`,
   `${ENTITY}/stateful?tab=raft`,
   `${ENTITY}/stateful?repair=restart`,
 ];

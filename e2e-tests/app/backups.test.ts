@@ -24,7 +24,10 @@ test('a backup brings the data back after all three servers are lost', async ({
 }) => {
   const cluster = ClusterApi.create();
   const board = new AppBoard(page, 'consul');
-  const backups = page.getByRole('region', { name: 'Backups', exact: true });
+  const backups = page.getByRole('region', {
+    name: 'Restore points',
+    exact: true,
+  });
   const manual = backups.getByRole('row', { name: /Manual/ }).first();
   const isEmptied = board.reason('(AllLost|RecreatedEmpty)');
   const dialog = page.getByRole('dialog');
@@ -34,18 +37,16 @@ test('a backup brings the data back after all three servers are lost', async ({
   await cluster.putKey('course', 'consul-0', KEY, VALUE);
 
   await test.step('back up now', async () => {
-    await board.tab('Backups').click();
+    await board.tab('Protection').click();
     await backups.getByRole('button', { name: 'Back up now' }).click();
     await expect(backups).toContainText('stored and verified', NOTICED);
-    await expect(manual).toContainText('Not tested');
-    await expect(
-      page.getByRole('link', { name: /^Last backup .* ago$/ }),
-    ).toBeVisible();
+    await expect(manual).not.toContainText('Passed');
+    await expect(board.protection).toContainText(/\d+ s ago/);
   });
 
   await test.step('download it, and upload the file again', async () => {
     const downloading = page.waitForEvent('download');
-    await manual.getByRole('button', { name: /^Download/ }).click();
+    await board.choose(manual, /^Download/);
     const file = await (await downloading).path();
     expect(readFileSync(file).subarray(0, 2)).toEqual(Buffer.of(0x1f, 0x8b));
     const choosing = page.waitForEvent('filechooser');
@@ -55,7 +56,7 @@ test('a backup brings the data back after all three servers are lost', async ({
   });
 
   await test.step('test the restore', async () => {
-    await manual.getByRole('button', { name: /^Test the backup/ }).click();
+    await board.choose(manual, /^Test/);
     await expect(manual).toContainText('Passed', RECOVERED);
     await expectAccessible();
     await board.root.evaluate(app => app.scrollIntoView());
@@ -64,7 +65,7 @@ test('a backup brings the data back after all three servers are lost', async ({
 
   await test.step('compare it with the live keys', async () => {
     await cluster.putKey('course', 'consul-0', KEY, 'a mistake');
-    await manual.getByRole('button', { name: /^Compare/ }).click();
+    await board.choose(manual, /^Compare/);
     const row = dialog.getByRole('row', { name: KEY });
     await expect(row).toContainText('changes it');
     expect(await page.content()).not.toContain(VALUE);

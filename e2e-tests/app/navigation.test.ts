@@ -8,8 +8,8 @@ const TAB = '/catalog/default/component/consul-persistent/stateful';
 /** Each sub-tab: its name, its URL value, and a text that shows it has loaded. */
 const SUB_TABS = [
   ['Volumes', 'volumes', 'PVC retention policy'],
+  ['Protection', 'protection', 'Back up now'],
   ['Raft', 'raft', 'Raft by server'],
-  ['Backups', 'backups', 'Back up now'],
   ['Logs', 'logs', 'Pause'],
   ['History', 'history', 'Timeline'],
   ['What if', 'what-if', 'Run the forecast'],

@@ -54,17 +54,20 @@ test('an app gets a schedule, and its snapshot opens as a copy', async ({
     await open('/stateful-apps/practice/course/web');
     await expect(board.root.last()).toContainText('No snapshots are scheduled');
     await scheduleNightly(page);
-    await expect(board.root.last()).toContainText('lost with the namespace');
+    await expect(board.protection).toContainText('Namespace: not survived');
   });
 
   await test.step('the copy has its command and its expiry', async () => {
-    const name = /of web-1 as a copy$/;
-    await board.tab('Volumes').click();
-    await board.root.getByRole('button', { name }).click();
-    await approve(name);
+    await board.tab('Protection').click();
+    const rows = page
+      .getByRole('table', { name: 'Restore points' })
+      .getByRole('row');
+    await board.choose(rows.nth(1), /one replica$/);
+    await board.choose(rows.filter({ hasText: /^web-1/ }), /^Open a copy/);
+    await approve(/^Open a copy of web-1/);
     await expect(command).toBeVisible();
     await expect(board.root.last()).toContainText(
-      /Pod web-copy has the data of web-1 from auto-\S+ It expires at \d/,
+      /Pod web-copy has the data of web-1 from \d.* It expires at \d/,
     );
     await cluster.getPod('course', 'web-copy');
     await expectAccessible();
@@ -85,8 +88,8 @@ test('an app gets a schedule, and its snapshot opens as a copy', async ({
 
   await test.step('the fleet shows the same state', async () => {
     await open('/stateful-apps?protection=protected&kind=web');
-    await expect(page.getByTitle(/^Scheduled snapshots/)).toHaveText(
-      'Protected',
+    await expect(page.getByRole('cell', { name: /^Protected/ })).toHaveText(
+      /^Protected\s*Saved .* ago$/,
     );
   });
 });

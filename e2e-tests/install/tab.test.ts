@@ -17,8 +17,11 @@ test('backup: a snapshot is stored and verified', async ({ page }) => {
   await open(page, TAB, 'consul-persistent-0');
   const board = new AppBoard(page, 'consul-persistent');
   await expectHealthy(board, RECOVERED);
-  await board.tab('Backups').click();
-  const backups = page.getByRole('region', { name: 'Backups', exact: true });
+  await board.tab('Protection').click();
+  const backups = page.getByRole('region', {
+    name: 'Restore points',
+    exact: true,
+  });
   await backups.getByRole('button', { name: 'Back up now' }).click();
   await expect(backups).toContainText('stored and verified');
   await expect(backups.getByRole('row', { name: /Manual/ })).toBeVisible();

@@ -4,6 +4,8 @@ import { expect, Locator, Page } from '@playwright/test';
 export class AppBoard {
   readonly root: Locator;
   readonly table: Locator;
+  /** The second answer at the top. */
+  readonly protection: Locator;
 
   constructor(
     private readonly page: Page,
@@ -12,6 +14,9 @@ export class AppBoard {
     this.table = page.getByRole('table', { name: `Replicas of ${app}` });
     const tabs = page.getByRole('tablist', { name: `Views of ${app}` });
     this.root = page.getByRole('article').filter({ has: tabs });
+    this.protection = this.root.getByRole('region', {
+      name: 'Can I get the data back?',
+    });
   }
 
   /** A sub-tab, by the start of its name. */
@@ -30,6 +35,12 @@ export class AppBoard {
   /** The link from the status to the manual. A reason code that repeats the state has none. */
   reason(code: string): Locator {
     return this.root.getByRole('link', { name: new RegExp(`^${code}:`) });
+  }
+
+  /** Selects an entry of the menu in a restore point's row, with the keyboard. */
+  async choose(row: Locator, name: RegExp): Promise<void> {
+    await row.getByRole('button', { name: /^More actions/ }).press('Enter');
+    await this.page.getByRole('menuitem', { name }).press('Enter');
   }
 
   /** Opens the drawer of a replica for the duration of a check. */

@@ -35,7 +35,7 @@ export async function lossFollowed(app: OwnedApp): Promise<void> {
   let title = '';
   await app.step('the owner is alerted within two minutes', async () => {
     await visit(app, async page => {
-      await page.getByRole('rowheader', { name: 'data-postgres-0' }).waitFor();
+      await page.getByText('A copy survives').waitFor();
       await capture(app, page, 'protected');
     });
     const lostAt = Date.now();
@@ -110,7 +110,7 @@ export async function lossFollowed(app: OwnedApp): Promise<void> {
   );
   await app.step('that loss is accepted on the tab', async () => {
     await visit(app, async page => {
-      await page.getByRole('tab', { name: 'Volumes' }).click();
+      await page.getByRole('tab', { name: 'Protection' }).click();
       await page.getByText('taken after the loss').first().waitFor();
       await capture(app, page, 'volumes-after-loss');
       await page.getByRole('button', { name: 'Accept the loss' }).click();

@@ -63,9 +63,8 @@ async function postgres(app: OwnedApp): Promise<void> {
     );
   });
   await picture(app, 'snapshots.png', async (board, page) => {
-    await board.tab('Volumes').press('Enter');
-    await board.root.getByText('Replaced volumes', { exact: true }).waitFor();
-    await chartsFilled(page);
+    await board.tab('Protection').press('Enter');
+    await page.getByRole('table', { name: 'Restore points' }).waitFor();
     return board.root;
   });
   await picture(app, 'risks.png', async (_, page) => {

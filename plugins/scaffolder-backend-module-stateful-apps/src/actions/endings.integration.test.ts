@@ -55,7 +55,7 @@ const ACTIONS = {
 
 describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
   const { fixture, input, secrets, isJob } = action;
-  const link = isJob ? /\]\(<https:\S+\?tab=backups>\)/ : RUN_LINK;
+  const link = isJob ? /\]\(<https:\S+\?tab=protection>\)/ : RUN_LINK;
   let rig;
   let abort;
   let service;
@@ -295,7 +295,7 @@ describe.each(Object.entries(ACTIONS))('a task of %s', (name, action) => {
         credentials.principal.type === 'user' && backendError(401, 'Expired.'),
     );
     await attempt();
-    expect(rig.log).toMatch(/https:\S+\?(repair=run-1|tab=backups)/);
+    expect(rig.log).toMatch(/https:\S+\?(repair=run-1|tab=protection)/);
   });
 
   it('follows the same run when it is retried or recovered', async () => {

@@ -158,6 +158,9 @@ export class FakeBackend {
       const trends = { ...emptyTrends(range), ...this.trends };
       return this.#answer(trends, this.trendsFailure);
     }),
+    http.get(`${BASE}/apps/:cluster/:namespace/:name/restore-tests`, () =>
+      HttpResponse.json({ items: [] }),
+    ),
     http.get(`${BASE}/leftover-claims`, () =>
       HttpResponse.json(this.leftovers),
     ),

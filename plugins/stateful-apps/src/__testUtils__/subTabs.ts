@@ -15,3 +15,12 @@ export async function detailsOf(pod: string): Promise<string> {
   await userEvent.click(within(drawer).getByLabelText('Close'));
   return text;
 }
+
+/** Selects an entry of the menu in a restore point's row. */
+export async function chooseInRow(
+  row: HTMLElement,
+  entry: string | RegExp,
+): Promise<void> {
+  await userEvent.click(within(row).getByLabelText(/^More actions/));
+  await userEvent.click(within(screen.getByRole('menu')).getByText(entry));
+}

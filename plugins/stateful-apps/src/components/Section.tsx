@@ -9,7 +9,8 @@ const useStyles = makeStyles(
       padding: theme.spacing(2),
       borderTop: `1px solid ${theme.palette.divider}`,
     },
-    title: { fontSize: '0.9375rem', fontWeight: 600 },
+    head: { display: 'flex', flexWrap: 'wrap', alignItems: 'center' },
+    title: { marginRight: 'auto', fontSize: '0.9375rem', fontWeight: 600 },
     description: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
   }),
   { name: 'StatefulAppsSection' },
@@ -23,20 +24,25 @@ export function Section(props: {
   description?: string;
   /** Default: `h3`. */
   heading?: 'h2' | 'h3';
+  /** Buttons beside the title. */
+  actions?: ReactNode;
   children: ReactNode;
 }) {
   const classes = useStyles();
   const id = useId();
   return (
     <section className={classes.root} aria-labelledby={id}>
-      <Typography
-        id={id}
-        component={props.heading ?? 'h3'}
-        variant={props.isTitleHidden ? 'srOnly' : 'body1'}
-        className={classes.title}
-      >
-        {props.title}
-      </Typography>
+      <div className={classes.head}>
+        <Typography
+          id={id}
+          component={props.heading ?? 'h3'}
+          variant={props.isTitleHidden ? 'srOnly' : 'body1'}
+          className={classes.title}
+        >
+          {props.title}
+        </Typography>
+        {props.actions}
+      </div>
       {props.description && (
         <Typography className={classes.description}>
           {props.description}

@@ -2,61 +2,17 @@ import {
   BackupDiff,
   BackupsView,
   BackupRun,
-  BackupStatus,
   BackupView,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { repairQuery } from '../api/repairQuery';
 import { Translate } from '../translations/Translate';
-import { Tone } from './appearance';
-import { formatAge } from './format';
 
 /** The keys travel in the page's URL and the plan's, and proxies commonly refuse more than 8 KiB. */
 const MAX_QUERY_LENGTH = 4_000;
 /** The backend's limit. */
 const MAX_KEYS = 100;
-
-const STATUS_TONES: Record<BackupStatus['state'], Tone> = {
-  ok: 'quiet',
-  none: 'warn',
-  overdue: 'warn',
-  failed: 'bad',
-};
-
-export function statusTone(
-  { state, missingData, graceEndsAt }: BackupStatus,
-  now: number,
-): Tone {
-  if (graceEndsAt && now < Date.parse(graceEndsAt)) return 'quiet';
-  return state === 'ok' && missingData ? 'warn' : STATUS_TONES[state];
-}
-
-/** "Last backup 4 min ago", or the problem. */
-export function statusText(
-  backup: BackupStatus,
-  now: number,
-  t: Translate,
-): string {
-  const status = stateText(backup, now, t);
-  const reason = backup.missingData?.reason;
-  return reason ? t(`backups.status.${reason}`, { status }) : status;
-}
-
-function stateText(
-  { state, lastAt }: BackupStatus,
-  now: number,
-  t: Translate,
-): string {
-  const hasProblem = state === 'failed' || state === 'overdue';
-  if (!lastAt) {
-    return t(
-      hasProblem ? `backups.status.${state}None` : 'backups.status.none',
-    );
-  }
-  const age = formatAge(now - Date.parse(lastAt), t);
-  return t(`backups.status.${hasProblem ? state : 'ok'}`, { age });
-}
 
 /** The longest time without a successful backup, from the first attempt until now. */
 export function longestGapMs(runs: BackupRun[], now: number): number {

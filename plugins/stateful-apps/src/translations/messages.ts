@@ -12,6 +12,7 @@ import { logsMessages } from './logs';
 import { manualMessages } from './manual';
 import { overviewMessages } from './overview';
 import { placesMessages } from './placement';
+import { protectionMessages } from './protection';
 import { recoveryFormMessages } from './recoveryForm';
 import { repairMessages } from './repair';
 import { restoreTestsMessages } from './restoreTests';
@@ -37,6 +38,8 @@ export const messages = {
     fine_one: 'No failure found in {{count}} app.',
     fine_other: 'No failure found in {{count}} apps.',
     more: 'More apps need attention. In total: {{totals}}.',
+    lacking_one: '{{count}} app is not protected.',
+    lacking_other: '{{count}} apps are not protected.',
     all_one: 'Show the app',
     all_other: 'Show all {{count}} apps',
     incomplete: 'This list may be incomplete.',
@@ -150,8 +153,9 @@ export const messages = {
     backupsTitle: 'Newest backups',
     takenAt: 'Taken',
     id: 'Backup ID',
+    snapshot: 'VolumeSnapshot',
     restore:
-      'To restore a backup, create the app again with the same name and owner, and open its Backups tab.',
+      'To restore a backup, create the app again with the same name and owner, and open its Protection sub-tab.',
   },
   lostApp: {
     unlisted: 'The cluster of {{app}} is no longer connected',
@@ -176,9 +180,9 @@ export const messages = {
     create:
       'There, create {{name}} in namespace {{namespace}}, with the same owner and 0 replicas.',
     restore:
-      'Restore the set on the Volumes sub-tab of the new app, and scale up.',
+      'Restore the set on the Protection sub-tab of the new app, and scale up.',
     restoreBackup:
-      'To restore a backup, create a Consul on another cluster. On its Backups tab, select Restore from another app, and choose this app. That requires the permission stateful-apps.snapshot.download.',
+      'To restore a backup, create a Consul on another cluster. On its Protection sub-tab, select Restore from another app, and choose this app. That requires the permission stateful-apps.snapshot.download.',
   },
   copy: { done: 'Copied', failed: 'The browser blocked copying: {{text}}' },
   apps: {
@@ -202,6 +206,7 @@ export const messages = {
   diagnosis: diagnosisMessages,
   fleet: fleetMessages,
   logs: logsMessages,
+  protection: protectionMessages,
   recoveryForm: recoveryFormMessages,
   repair: repairMessages,
   restoreTests: restoreTestsMessages,

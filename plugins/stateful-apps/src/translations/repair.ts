@@ -1,5 +1,10 @@
 /** The English text of repair plans, approval and progress. */
 export const repairMessages = {
+  point: {
+    'restore-volumes': 'Restore {{target}} to {{time}}',
+    'copy-snapshot': 'Open a copy of {{target}} from {{time}}',
+    'delete-snapshot': 'Delete the snapshots from {{time}}',
+  },
   name: {
     quorum: 'Recover from quorum loss',
     'remove-peer': 'Remove the stale Raft peer {{voter}}',
@@ -17,7 +22,7 @@ export const repairMessages = {
     'add-storage': 'Move Consul onto PVCs',
     'snapshot-volumes': 'Snapshot the volumes of {{target}}',
     'restore-volumes': 'Restore {{target}} from {{snapshot}}',
-    undoVolumes: 'Undo: return {{target}} to {{snapshot}}',
+    undoVolumes: 'Undo: return {{target}} to the replaced volumes',
     'copy-snapshot': 'Open {{snapshot}} of {{target}} as a copy',
     'delete-copy': 'Delete the copy',
     'delete-snapshot': 'Delete snapshot {{snapshot}}',

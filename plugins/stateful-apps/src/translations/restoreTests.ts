@@ -13,10 +13,9 @@ export const restoreTestsMessages = {
   usable: 'usable after {{age}}',
   noDatabase: 'no database opened them',
   running: 'A test is running for',
-  next: 'The next test is due {{time}}.',
+  unscheduled: 'No schedule',
   start: 'Test now',
   startCopy: 'Test',
-  startCopyLabel: 'Test a restore of {{name}}',
   startFailed: 'The test could not be started: {{message}}',
   accept: {
     show: 'The data is meant to be gone',
@@ -47,6 +46,5 @@ export const restoreTestsMessages = {
     empty: 'This test has no log.',
     failed: 'The log could not be loaded: {{message}}',
   },
-  export: 'Export restore tests',
-  exportHelp: 'The last year’s results of all apps that you can read, as CSV',
+  export: 'A year of restore tests of all apps, as CSV',
 } as const;

@@ -91,7 +91,7 @@ export const restoreTestAction = defineAction({
       parseInput(inputSchema, ctx.input);
     const appId = stringifyAppRef(ref);
     const app = formatAppName(ref);
-    const { kind } = await callApps(`${app} could not be read`, () =>
+    await callApps(`${app} could not be read`, () =>
       apps.getApp(ref, { credentials, signal }),
     );
     ctx.output('appId', appId);
@@ -108,7 +108,6 @@ export const restoreTestAction = defineAction({
         name: `The restore test of ${app}`,
         checkpoint: `restore-test.${appId}.${snapshot ?? ''}.${ordinal ?? ''}`,
         timeoutSeconds,
-        tab: kind === 'consul' ? 'backups' : 'volumes',
         start: () => apps.restoreTests.start(ref, request, { credentials }),
         read: (id, reader) =>
           readProgress(reader, it => apps.restoreTests.get(ref, id, it)),

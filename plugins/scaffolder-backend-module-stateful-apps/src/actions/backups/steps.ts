@@ -111,8 +111,6 @@ export async function runJob<TJob extends Job>(
     name: string;
     checkpoint: string;
     timeoutSeconds: number;
-    /** The sub-tab that shows the job. Default: `backups`. */
-    tab?: string;
     /** Takes no signal: a cancelled task must learn whether its job has started. */
     start(): Promise<TJob>;
     read(id: string, context: RepairContext): Promise<TJob | undefined>;
@@ -120,8 +118,11 @@ export async function runJob<TJob extends Job>(
   context: TaskContext,
 ): Promise<TJob> {
   const { appUrl, ctx, clock, logger, tracker } = context;
-  const { tab = 'backups' } = job;
-  const path = appLink(ref, undefined, new URLSearchParams({ tab }));
+  const path = appLink(
+    ref,
+    undefined,
+    new URLSearchParams({ tab: 'protection' }),
+  );
   const read = (id: string) =>
     tracker.read(async signal => {
       tracker.set('unknown', path);

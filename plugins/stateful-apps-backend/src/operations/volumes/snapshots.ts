@@ -64,7 +64,7 @@ export const takeSnapshots: ActionHandler<'take-snapshots'> = async (
     });
   }
   return uploading.length > 0
-    ? `The snapshots are taken, so writes can resume. The storage is still copying ${uploading.join(', ')}, which you can restore once the Volumes sub-tab shows it as ready.`
+    ? `The snapshots are taken, so writes can resume. The storage is still copying ${uploading.join(', ')}, which you can restore once the Protection sub-tab shows it as ready.`
     : `Ready to use: ${names.join(', ')}.`;
 };
 

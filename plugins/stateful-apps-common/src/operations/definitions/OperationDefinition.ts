@@ -49,7 +49,7 @@ export interface OperationDefinition<K extends RepairKind = RepairKind> {
   transitions: 'replan' | 'paced' | 'snapshot' | 'own';
   /** Its menu entries for an app in this state. Their plans decide whether they are allowed. */
   offers: 'never' | ((view: AppView) => Array<Omit<RequestOf<K>, 'repair'>>);
-  /** Set if there can be many offers, so that only the Volumes sub-tab shows them. */
+  /** Set if there can be many offers, so that only the Volumes or Protection sub-tab shows them. */
   isOnVolumesTab?: true;
   /** The reasons of the statuses and recommendations that it answers. */
   remedies?: readonly string[];

@@ -73,7 +73,7 @@ describe('VolumeLost', () => {
     shape => {
       lose({ replicas: 3, ...shape });
       expect(find('VolumeLost').remedy).toMatch(
-        /^Check the data first.*Restore first/,
+        /^Check the data first.*Restore that snapshot/,
       );
       expect(find('VolumeLost')).not.toHaveProperty('requests');
     },

@@ -84,10 +84,10 @@ function withoutOwnSnapshot(
   if (saved?.copy.urgently)
     return `${saved.copy.urgently} Then restore the dump.`;
   if (saved)
-    return `Restore ${saved.copy.source}, with the steps below the app's protection.`;
+    return `Restore ${saved.copy.source}, with the steps on the Protection sub-tab.`;
   if (never && losses.some(it => it.snapshot)) return `${never}.`;
   if (retained)
-    return `The retained set ${retained.set} may have the data. Import it on the Volumes sub-tab, and restore it.`;
+    return `The retained set ${retained.set} may have the data. Import it on the Protection sub-tab, and restore it.`;
   return found && !never
     ? `Snapshot ${setNameOf(found)} may have the data. It is from ${describeForeignOrigin(context.set)} Restoring this one requires the permission stateful-apps.snapshot.download. Otherwise restore the data from your own backup.`
     : 'No snapshot can bring it back here. Restore the data from your own backup.';
@@ -102,7 +102,7 @@ function remedyOf(
   if (set.app.kind === 'consul')
     return 'Restore a backup. If you do not need the earlier data, accept the loss.';
   const restore = snapshot
-    ? `Restore ${setNameOf(snapshot)}${set.replicas === 0 ? ' before you scale up' : ''}.`
+    ? `Restore that snapshot${set.replicas === 0 ? ' before you scale up' : ''}.`
     : withoutOwnSnapshot(context, losses);
   if (!mayBeCopied(context))
     return `${restore} Accept the loss after your own restore, or if you do not need that data.`;
@@ -150,8 +150,7 @@ export function describeLosses(
         'is no longer used, and may have the only copy.',
         'are no longer used, and may have the only copy.',
       ),
-      snapshot &&
-        `VolumeSnapshot ${snapshot.name} has the data from ${snapshot.takenAt}.`,
+      snapshot && `A snapshot has the data from ${snapshot.takenAt}.`,
       ...toolCopiesOfLosses(context, losses).map(
         found =>
           `${found[0].copy.source} ${found.every(it => it.isProven) ? 'has' : 'probably has'} the data of ${listFirst(found.map(it => it.claim.name))} from ${found[0].copy.takenAt}.`,
@@ -163,15 +162,26 @@ export function describeLosses(
       renamed.length > 0
         ? `If the earlier PVCs exist, keep them, and give the StatefulSet its earlier PVC template and ordinals. Otherwise: ${remedy}`
         : remedy,
-    evidence: losses
-      .slice(0, SHOWN)
-      .map(({ name, claim }) =>
-        evidence(
-          `PersistentVolumeClaim/${name}`,
-          'metadata.creationTimestamp',
-          claim?.creationTimestamp ?? 'not found',
+    evidence: [
+      ...losses
+        .slice(0, SHOWN)
+        .map(({ name, claim }) =>
+          evidence(
+            `PersistentVolumeClaim/${name}`,
+            'metadata.creationTimestamp',
+            claim?.creationTimestamp ?? 'not found',
+          ),
         ),
-      ),
+      ...(snapshot
+        ? [
+            evidence(
+              `VolumeSnapshot/${snapshot.name}`,
+              'status.creationTime',
+              snapshot.takenAt ?? 'unknown',
+            ),
+          ]
+        : []),
+    ],
     // A restore would discard the newer data of an app that has copied it back.
     ...(snapshot &&
       !mayBeCopied(context) && {

@@ -44,17 +44,15 @@ import { OpenRepair } from '../operations/OpenRepair';
 import { RepairMenu, RepairOffers } from '../operations/RepairMenu';
 import { useOpenRepair } from '../operations/useOpenRepair';
 import { useRepairs } from '../operations/useRepairs';
-import { ProtectionLine } from '../protection/ProtectionLine';
-import { Description } from './Description';
+import { ProtectionAnswer } from '../protection/ProtectionAnswer';
 import { Headline } from './Headline';
 import { noticesModel, sourceText } from './model';
 import { Notices } from './Notices';
-import { Siblings } from './Siblings';
 import { StatusActions } from './StatusActions';
+import { StatusFacts } from './StatusFacts';
 import { SubTabBar } from './SubTabBar';
 import { SubTabPanel } from './SubTabPanel';
 import { useSubTabs } from './subTabs';
-import { SummaryStrip } from './SummaryStrip';
 
 /** An app can be deleted before its cluster is lost. */
 function Remains(props: { deleted?: DeletedAppView; lost?: LostAppView }) {
@@ -149,7 +147,7 @@ interface Placement {
   hasOtherClusters?: boolean;
 }
 
-/** One app, live: its status and summary, and its sub-tabs below them. */
+/** One app, live: its status and its protection, and its sub-tabs below them. */
 export function AppBoard(
   props: Placement & {
     app: AppRef;
@@ -181,6 +179,7 @@ export function AppBoard(
   const offers = useMemo(
     () => ({
       app: view?.ref,
+      snapshots: view?.snapshots?.items,
       cannotRollBack: view?.hasOneRevision,
       canDelete:
         mayDelete && view?.set.isCreated && api.deleteApp !== undefined,
@@ -293,22 +292,18 @@ function AppBoardBody(
             : headline
         }
         since={props.isOutdated ? undefined : view.verdict.since}
-        aside={<SummaryStrip view={view} tabs={tabs} />}
+        aside={
+          <ProtectionAnswer
+            view={view}
+            isOutdated={props.isOutdated}
+            details={tabs.linkTo('protection')}
+          />
+        }
       >
-        <StatusActions
-          view={view}
-          repairs={repairs.value}
-          hasBackups={tabs.available.includes('backups')}
-        />
+        <StatusActions view={view} repairs={repairs.value} tabs={tabs} />
+        <StatusFacts view={view} tabs={tabs} />
       </Headline>
       <OpenRepair view={view} repairs={repairs} />
-      <ProtectionLine
-        app={{ ...view.ref, source: view.set.source }}
-        protection={view.protection}
-        isOutdated={props.isOutdated}
-      />
-      <Description view={view} />
-      <Siblings view={view} />
       <Notices notices={noticesModel(view, t)} />
       {subTabs}
     </>

@@ -4,7 +4,6 @@ import { lazy, Suspense } from 'react';
 import { useNavigate } from 'react-router-dom';
 import { QueryResult } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
-import { BackupsSection } from '../backups/BackupsSection';
 import { AddressAndImages } from '../board/AddressAndImages';
 import { setFacts } from '../board/model/statefulSet';
 import { OtherMembers } from '../board/OtherMembers';
@@ -16,9 +15,11 @@ import { Timeline } from '../history/timeline/Timeline';
 import { Logs } from '../logs/Logs';
 import { PastRepairs } from '../operations/PastRepairs';
 import { Placement } from '../placement/Placement';
+import { ProtectionPanel } from '../protection/ProtectionPanel';
 import { Advice } from '../recommendations/Advice';
 import { ServerViews } from '../serverViews/ServerViews';
 import { Volumes } from '../volumes/Volumes';
+import { Description } from './Description';
 import { SubTabs } from './subTabs';
 
 const RaftTrends = lazy(() =>
@@ -62,8 +63,8 @@ export function DetailPanel(props: {
           <OtherMembers members={view.otherMembers} />
         </>
       );
-    case 'backups':
-      return <BackupsSection view={view} />;
+    case 'protection':
+      return <ProtectionPanel view={view} />;
     case 'logs':
       return (
         <Logs
@@ -91,6 +92,7 @@ export function DetailPanel(props: {
     case 'config':
       return (
         <>
+          <Description view={view} />
           <AddressAndImages view={view} />
           <SetSection rows={setFacts(view, t)} asOf={view.asOf} />
           <Placement view={view} />

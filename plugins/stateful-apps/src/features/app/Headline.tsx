@@ -1,4 +1,3 @@
-import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { ReactNode, useState } from 'react';
@@ -6,7 +5,9 @@ import { HeldFor } from '../../components/Age';
 import { CopyButton } from '../../components/Copy';
 import { EvidenceTable } from '../../components/EvidenceTable';
 import { StepTime } from '../../components/StepTime';
+import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
+import { useAnswerStyles } from '../../components/useAnswerStyles';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { HeadlineModel } from '../../model/headlineModel';
@@ -59,21 +60,16 @@ const useHeadlineStyles = makeStyles(
       flexWrap: 'wrap',
       overflow: 'hidden',
       borderBottom: `1px solid ${theme.palette.divider}`,
-      boxShadow: 'inset 4px 0 0 currentColor',
     },
-    main: {
-      flex: '999 1 520px',
-      display: 'flex',
-      gap: theme.spacing(1.5),
-      minWidth: 0,
-      padding: theme.spacing(1.5, 2, 1),
-    },
+    status: { flex: '1 1 380px', boxShadow: 'inset 4px 0 0 currentColor' },
     aside: {
-      flex: '1 1 420px',
+      flex: '1 1 500px',
       minWidth: 0,
       // The divider is on the left, or on top if the row wraps. The root clips the other one.
       boxShadow: `-1px -1px 0 ${theme.palette.divider}`,
     },
+    // A status with a next step takes most of the room.
+    wide: { flex: '4 1 520px', '& + $aside': { flex: '1 1 270px' } },
     evidence: {
       flex: '1 1 100%',
       minWidth: 0,
@@ -85,28 +81,18 @@ const useHeadlineStyles = makeStyles(
           ? 'rgba(255, 176, 168, 0.08)'
           : 'rgba(179, 38, 30, 0.05)',
     },
-    icon: { fontSize: '1.75rem', flex: 'none' },
-    text: { color: theme.palette.text.primary, minWidth: 0, flex: 1 },
-    top: {
-      display: 'flex',
-      flexWrap: 'wrap',
-      alignItems: 'center',
-      gap: theme.spacing(0, 1.5),
-      minHeight: 28,
-    },
-    sentence: {
-      margin: 0,
-      fontSize: '0.9375rem',
-      lineHeight: 1.45,
-      overflowWrap: 'anywhere',
-    },
-    word: { fontSize: '1.125rem', fontWeight: 700 },
     quorum: {
       margin: 0,
       fontSize: '0.875rem',
       color: toneColor('quiet', theme),
     },
-    why: { marginLeft: -5, textTransform: 'none', fontWeight: 400 },
+    actions: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      columnGap: theme.spacing(1.5),
+      '& > *': { maxWidth: '100%' },
+    },
   }),
   { name: 'StatefulAppsHeadline' },
 );
@@ -115,62 +101,64 @@ const useHeadlineStyles = makeStyles(
 export function Headline(props: {
   headline: HeadlineModel;
   since?: string;
-  /** Actions for this status. */
+  /** The actions and facts of this status. */
   children?: ReactNode;
-  /** Shown beside the status message, outside its live region. */
+  /** The second answer, outside the live region of the status. */
   aside?: ReactNode;
 }) {
   const { word, tone, reason, sentence, quorum, next, probe, evidence } =
     props.headline;
   const classes = useHeadlineStyles();
+  const shared = useAnswerStyles();
   const tones = useToneStyles();
   const t = useText();
   const [isWhyShown, setWhyShown] = useState(false);
   return (
-    <div
-      className={classNames(classes.root, tones[tone], {
-        [classes.loud]: tone === 'bad',
-      })}
-    >
-      <div className={classes.main}>
-        <ToneIcon tone={tone} className={classes.icon} />
-        <div className={classes.text}>
+    <div className={classes.root}>
+      <section
+        aria-label={t('app.isWorking')}
+        className={classNames(shared.answer, classes.status, tones[tone], {
+          [classes.loud]: tone === 'bad',
+          [classes.wide]: tone === 'bad' || next,
+        })}
+      >
+        <ToneIcon tone={tone} className={shared.icon} />
+        <div className={shared.text}>
           <div aria-live="polite">
-            <div className={classes.top}>
-              <span className={classNames(classes.word, tones[tone])}>
+            <div className={shared.top}>
+              <span className={classNames(shared.word, tones[tone])}>
                 {word}
               </span>{' '}
               {reason && <ReasonLink reason={reason} />}
               {props.since && <HeldFor since={props.since} />}
             </div>
-            <p className={classes.sentence}>
+            <p className={shared.sentence}>
               <GuideLinks text={sentence} />
             </p>
             {quorum && <p className={classes.quorum}>{quorum}</p>}
           </div>
           {probe && (
-            <p className={classes.sentence}>
+            <p className={shared.sentence}>
               {t('diagnosis.probeOutput', { pod: probe.pod })}{' '}
               <code>{probe.output}</code>
             </p>
           )}
           {next && <NextStep step={next} />}
-          {props.children}
-          {evidence.length > 0 && (
-            <Button
-              size="small"
-              color="primary"
-              className={classes.why}
-              aria-expanded={isWhyShown}
-              onClick={() => setWhyShown(!isWhyShown)}
-            >
-              {isWhyShown
-                ? t('board.whyHide')
-                : t('board.whyShow', { count: evidence.length })}
-            </Button>
-          )}
+          <div className={classes.actions}>
+            {props.children}
+            {evidence.length > 0 && (
+              <TextButton
+                aria-expanded={isWhyShown}
+                onClick={() => setWhyShown(!isWhyShown)}
+              >
+                {isWhyShown
+                  ? t('board.whyHide')
+                  : t('board.whyShow', { count: evidence.length })}
+              </TextButton>
+            )}
+          </div>
         </div>
-      </div>
+      </section>
       <div className={classes.aside}>{props.aside}</div>
       {isWhyShown && (
         <div className={classes.evidence}>

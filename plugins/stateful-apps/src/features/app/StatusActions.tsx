@@ -1,5 +1,4 @@
 import { Link } from '@backstage/core-components';
-import Box from '@material-ui/core/Box';
 import {
   AppView,
   RepairRequest,
@@ -9,6 +8,9 @@ import {
   isQuorumRepair,
   isRestore,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { useNavigate } from 'react-router-dom';
+import { Button } from '../../components/Button';
+import { useSupportsBackups } from '../../hooks/useBackups';
 import { useText } from '../../hooks/useText';
 import { NextButtons } from '../operations/OfferButtons';
 import { RepairButton } from '../operations/RepairButton';
@@ -16,16 +18,19 @@ import { RecoveryOffer } from '../operations/restore/RestoreOffers';
 import { useOpenRepair } from '../operations/useOpenRepair';
 import { runningRepair } from '../operations/useRepairs';
 import { AcceptLoss } from './AcceptLoss';
+import { SubTabs } from './subTabs';
 
 /** The buttons that answer an app's status. There are none while an operation runs. */
 export function StatusActions(props: {
   view: AppView;
   repairs?: RepairsView;
-  hasBackups: boolean;
+  tabs: SubTabs;
 }) {
-  const { view, repairs, hasBackups } = props;
+  const { view, repairs, tabs } = props;
+  const hasBackups = useSupportsBackups(view);
   const { operation, verdict } = view;
   const t = useText();
+  const navigate = useNavigate();
   const { linkTo } = useOpenRepair(view.ref);
   if (operation?.state === 'running' || runningRepair(repairs)) return null;
   const repairButton = <RepairButton view={view} repairs={repairs} />;
@@ -48,12 +53,17 @@ export function StatusActions(props: {
         requests={requests.filter(it => !isQuorumRepair(it))}
         labelOf={labelOf}
       />
+      {view.protection?.restores?.[0] && tabs.current !== 'protection' && (
+        <Button
+          color="primary"
+          variant={requests.length > 0 ? 'outlined' : 'contained'}
+          onClick={() => navigate(tabs.linkTo('protection'))}
+        >
+          {t('protection.steps')}
+        </Button>
+      )}
       {operation && (
-        <Box component="span" mr={2}>
-          <Link to={linkTo({ id: operation.id })}>
-            {t('diagnosis.openRun')}
-          </Link>
-        </Box>
+        <Link to={linkTo({ id: operation.id })}>{t('diagnosis.openRun')}</Link>
       )}
       <AcceptLoss key={view.loss?.at} view={view} />
     </>

@@ -76,9 +76,10 @@ export function SubTabBar(props: {
   const total = high + medium + low;
   const label = (tab: SubTab) => {
     const name = t(`app.tabs.${tab}`);
-    return tab === 'recommendations' && total > 0
-      ? t('app.tabs.counted', { name, total: String(total) })
-      : name;
+    if (tab !== 'recommendations' || total === 0) return name;
+    return high > 0
+      ? t('app.tabs.urgent', { name, total: String(total), high: String(high) })
+      : t('app.tabs.counted', { name, total: String(total) });
   };
   return (
     <>

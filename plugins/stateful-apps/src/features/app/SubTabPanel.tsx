@@ -13,9 +13,9 @@ import { visibleText } from '../../model/text';
 import { Board } from '../board/Board';
 import { FailedClients } from '../board/FailedClients';
 import { boardModel } from '../board/model/board';
-import { PastRepairs } from '../operations/PastRepairs';
 import { ClaimTable } from '../volumes/ClaimTable';
 import { MissingOwnersNotice, NoOwner } from './NoOwner';
+import { Siblings } from './Siblings';
 import { SubTabs } from './subTabs';
 
 const useStyles = makeStyles(
@@ -60,6 +60,9 @@ function MissingEntityLinkNotice(props: { view: AppView; entityRef: string }) {
 
 const HistoryLanes = lazy(() =>
   import('../history/HistoryLanes').then(it => ({ default: it.HistoryLanes })),
+);
+const PastRepairs = lazy(() =>
+  import('../operations/PastRepairs').then(it => ({ default: it.PastRepairs })),
 );
 const DetailPanel = lazy(() =>
   import('./DetailPanel').then(it => ({ default: it.DetailPanel })),
@@ -115,9 +118,12 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
           onLogs={pod => navigate(tabs.linkTo('logs', [pod]))}
         />
       )}
+      <Siblings view={view} />
       {/* Shows the error: without the list, it is unknown whether a repair is running. */}
       {repairs.error && !repairs.value && (
-        <PastRepairs view={view} repairs={repairs} />
+        <Suspense fallback={null}>
+          <PastRepairs view={view} repairs={repairs} />
+        </Suspense>
       )}
       <Suspense fallback={null}>
         <HistoryLanes view={view} compact />

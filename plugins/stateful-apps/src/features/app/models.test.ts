@@ -7,7 +7,7 @@ import { overviewModel } from '../board/overviewModel';
 import { timelineModel } from '../history/timeline/model';
 import { retentionFacts, volumeRows } from '../volumes/model';
 import { noticesModel } from './model';
-import { stripModel } from './stripModel';
+import { quorumFact, storageProblem } from './statusFactsModel';
 
 const texts = facts => facts.map(({ text }) => text);
 
@@ -64,67 +64,39 @@ describe('overviewModel', () => {
   });
 });
 
-describe('stripModel', () => {
-  const strip = view =>
-    stripModel(view, Date.parse(NOW) + 240_000, t).map(({ text, tone }) => [
-      tone,
-      text,
-    ]);
-
-  it.each([
-    ['2100-01-01T00:00:00Z', 'plain'],
-    [NOW, 'warn'],
-    [undefined, 'warn'],
-  ])(
-    'shows no backup with a grace period until %s as %s',
-    (graceEndsAt, tone) => {
-      const view = { ...consulView(3), backup: { state: 'none', graceEndsAt } };
-      expect(strip(view)[1]).toEqual([tone, 'none yet']);
-    },
-  );
-
-  it('marks each risk', () => {
-    const view = consulQuorumLost();
-    view.backup = { state: 'failed', lastAt: NOW };
-    view.advice = { high: 1, medium: 0, low: 2 };
-    expect(strip(view)).toEqual([
-      ['bad', '1 of 3 voters, no leader'],
-      ['bad', '4 min ago; latest attempt failed'],
-      ['warn', 'lost if the container restarts'],
-      ['warn', '1 high, 2 low'],
-    ]);
+describe('the facts below the status', () => {
+  it('count the voters', () => {
+    expect(quorumFact(consulQuorumLost(), t)).toEqual({
+      tone: 'bad',
+      text: '1 of 3 voters, no leader',
+    });
+    expect(quorumFact(appView(2), t)).toBeUndefined();
   });
 
-  it('does not count a server that does not respond as dead', () => {
+  it('do not count a server that does not respond as dead', () => {
     const view = consulQuorumLost();
     view.quorum.aliveVoters = 0;
     view.identities[0].reason = 'MemberUnknown';
-    expect(strip(view)[0]).toEqual(['bad', 'no leader']);
+    expect(quorumFact(view, t)).toEqual({ tone: 'bad', text: 'no leader' });
   });
 
-  it('reports no missing leader while the voters cannot be queried', () => {
-    const quorum = { voters: 3, aliveVoters: 0, needed: 2, sentence: '' };
-    expect(strip({ ...consulQuorumLost(), quorum })[0][0]).toBe('unknown');
-  });
+  it.each([undefined, { voters: 3, aliveVoters: 0, needed: 2, sentence: '' }])(
+    'report no missing leader while the voters cannot be queried: %j',
+    quorum => {
+      const view = { ...consulQuorumLost(), quorum };
+      expect(quorumFact(view, t).tone).toBe('unknown');
+    },
+  );
 
-  it('reports no recommendations only if all resources can be read', () => {
-    const view = appView(1, { advice: { high: 0, medium: 0, low: 0 } });
-    expect(strip(view).at(-1)).toEqual(['plain', 'none']);
-    view.notLive = [
-      { resource: 'poddisruptionbudgets', state: 'forbidden', since: NOW },
-    ];
-    expect(strip(view).at(-1)).toEqual(['unknown', 'unknown']);
-  });
-
-  it('shows unknown values as unknown', () => {
-    const view = consulView(3, { quorum: undefined });
-    view.identities[0].volumes[0].survival = 'unknown';
-    expect(strip(view).map(([tone]) => tone)).toEqual([
-      'unknown',
-      'warn',
-      'unknown',
-      'unknown',
-    ]);
+  it('name the worst PVC, and none while all is well', () => {
+    const view = appView(3);
+    expect(storageProblem(view, t)).toBeUndefined();
+    view.identities[0].volumes[0].fill = 'filling';
+    view.identities[2].volumes[0].fill = 'full';
+    expect(storageProblem(view, t)).toEqual({
+      tone: 'bad',
+      text: expect.stringMatching(/-2: full$/),
+    });
   });
 });
 

@@ -32,6 +32,7 @@ const selected = async () =>
 describe('sub-tabs', () => {
   it.each([
     ['/?tab=%20Volumes', 'Volumes'],
+    ['/?tab=backups', 'Protection'],
     ['/?tab=nonsense', 'Overview'],
     ['/?tab=raft', 'Overview'],
   ])('of an app without Raft: %s selects %s', async (path, tab) => {
@@ -39,7 +40,7 @@ describe('sub-tabs', () => {
     expect(await selected()).toEqual([tab]);
   });
 
-  it('keep the status, its reason code and the summary in view', async () => {
+  it('keep the status, its reason code and the voters in view', async () => {
     const { container } = show([consulQuorumLost()], '/?tab=volumes&range=7d');
     expect(
       await screen.findByRole('link', { name: /^QuorumLost/ }),
@@ -49,7 +50,7 @@ describe('sub-tabs', () => {
     );
     expect(
       screen.getByRole('link', {
-        name: 'Quorum 1 alive, 0 unknown, 2 needed 1 of 3 voters, no leader',
+        name: 'Quorum: 1 of 3 voters, no leader',
       }),
     ).toHaveAttribute('href', '/?tab=raft&range=7d');
     await expectNoViolations(container);

@@ -10,14 +10,13 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import useAsync from 'react-use/esm/useAsync';
 import { useAccess } from '../../hooks/useAccess';
-import { useSupportsBackups } from '../../hooks/useBackups';
 import { LogTopic } from '../logs/model';
 
 const SUB_TABS = [
   'overview',
   'volumes',
+  'protection',
   'raft',
-  'backups',
   'logs',
   'history',
   'what-if',
@@ -71,7 +70,6 @@ export function useSubTabs(view: AppView): SubTabs {
   const access = useAccess(view.ref);
   const applies: Partial<Record<SubTab, boolean>> = {
     raft: view.kind === 'consul',
-    backups: useSupportsBackups(view),
     // Only the backend's answer includes the access rules and child groups.
     logs: access.isKnown
       ? !access.isDenied(statefulAppsDiagnosticsReadPermission)
@@ -79,7 +77,9 @@ export function useSubTabs(view: AppView): SubTabs {
     'what-if': view.identities.length > 0,
   };
   const available = SUB_TABS.filter(tab => applies[tab] ?? true);
-  const wanted = parameters.get('tab')?.trim().toLowerCase();
+  const asked = parameters.get('tab')?.trim().toLowerCase();
+  // The manual promises both names.
+  const wanted = asked === 'backups' ? 'protection' : asked;
   // Not in the URL, because a search can be for a secret.
   const [logFilter, setLogFilter] = useState<SubTabs['logFilter']>({
     search: '',

@@ -1,4 +1,3 @@
-import Box from '@material-ui/core/Box';
 import { BackupRun } from '@stateful-apps/backstage-plugin-common';
 import { useContext } from 'react';
 import { Collapsible } from '../../components/Collapsible';
@@ -32,7 +31,7 @@ export function BackupRuns({ runs }: { runs: BackupRun[] }) {
       .join(': '),
   ];
   return (
-    <Box mt={2} mb={1}>
+    <div>
       <p className={shared.note}>{summary}</p>
       <Collapsible show={t('backups.runs.show')} hide={t('backups.runs.hide')}>
         <SmallTable
@@ -46,6 +45,6 @@ export function BackupRuns({ runs }: { runs: BackupRun[] }) {
           rows={runs.map(run => ({ key: run.id, cells: cellsOf(run) }))}
         />
       </Collapsible>
-    </Box>
+    </div>
   );
 }

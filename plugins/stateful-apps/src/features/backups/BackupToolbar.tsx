@@ -23,6 +23,11 @@ export function BackupToolbar(props: {
   // `aria-disabled` instead of `disabled`: a disabled button loses the keyboard focus.
   return (
     <div className={shared.row}>
+      <span role="status" className={shared.text}>
+        {isRunning && !actions.isSending
+          ? t('backups.progress.create')
+          : actions.status}
+      </span>
       {backups.denied.create === undefined && (
         <Button
           variant="contained"
@@ -81,11 +86,6 @@ export function BackupToolbar(props: {
           }}
         />
       )}
-      <span role="status" className={shared.text}>
-        {isRunning && !actions.isSending
-          ? t('backups.progress.create')
-          : actions.status}
-      </span>
     </div>
   );
 }

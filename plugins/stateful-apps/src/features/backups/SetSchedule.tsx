@@ -12,6 +12,8 @@ export function SetSchedule(props: {
   app: AppRef & { source?: AdviceSource };
   /** Whether the app may have a schedule already. */
   isChange?: boolean;
+  /** Hides only the button, because saving a schedule must not close its dialog. */
+  isHidden?: boolean;
   /** The schedule that applies now. */
   present?: string;
   /** If given, the dialog also has the schedule of restore tests. */
@@ -21,11 +23,15 @@ export function SetSchedule(props: {
   const [isOpen, setOpen] = useState(false);
   return (
     <div>
-      <TextButton onClick={() => setOpen(true)}>
-        {t(
-          props.isChange ? 'repair.schedule.settings' : 'repair.schedule.open',
-        )}
-      </TextButton>
+      {!props.isHidden && (
+        <TextButton onClick={() => setOpen(true)}>
+          {t(
+            props.isChange
+              ? 'repair.schedule.settings'
+              : 'repair.schedule.open',
+          )}
+        </TextButton>
+      )}
       <Suspense>
         {isOpen && (
           <ScheduleDialog

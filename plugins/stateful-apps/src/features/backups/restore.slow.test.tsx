@@ -108,8 +108,9 @@ describe('a restore', () => {
 
   it('of selected keys shows and approves only those keys', async () => {
     show();
-    await openTab('Backups');
-    await user.click((await screen.findAllByText('Compare'))[0]);
+    await openTab('Protection');
+    await user.click((await screen.findAllByLabelText(/^More actions/))[0]);
+    await user.click(screen.getByText('Compare'));
     await user.click(await screen.findByLabelText('Select app/a,b'));
     await user.click(screen.getByLabelText('Select other'));
     await click('Restore 2 keys…');

@@ -35,8 +35,8 @@ export interface BackupActions {
 /** Starts backups, uploads, downloads and rehearsals, one request at a time. */
 export function useBackupActions(
   app: AppRef,
-  backups: BackupsView,
-  onChanged: () => void,
+  backups: BackupsView | undefined,
+  onChanged?: () => void,
 ): BackupActions {
   const api = useApi(statefulAppsApiRef).backups;
   const t = useText();
@@ -54,12 +54,12 @@ export function useBackupActions(
     } catch (error) {
       setAttempt({ operation, error: explain(error as Error, t) });
     }
-    onChanged();
+    onChanged?.();
   }
 
   return {
     isSending: attempt?.isSending ?? false,
-    ...(attempt && describeAttempt(attempt, backups, t)),
+    ...(attempt && backups && describeAttempt(attempt, backups, t)),
     create: () => run('create', to => to.create(app)),
     upload: file =>
       run('upload', async to => {

@@ -30,6 +30,10 @@ const useStyles = makeStyles(
         backgroundColor: toneColor('warn', theme),
       },
     },
+    lost: {
+      color: toneColor('bad', theme),
+      backgroundColor: alpha(theme.palette.error.main, 0.08),
+    },
     drawing: { flex: 'none', width: 28, stroke: 'currentColor' },
     grooves: { stroke: theme.palette.background.paper },
     text: { minWidth: 0 },
@@ -73,6 +77,9 @@ export function BoardCell(props: {
       className={classNames(classes.disk, {
         [classes.durable]: isDurable,
         [classes.onlyCopy]: data === 'only-copy',
+        [classes.lost]: facts.some(
+          it => it.key.endsWith('/data') && it.tone === 'bad',
+        ),
       })}
     >
       <svg

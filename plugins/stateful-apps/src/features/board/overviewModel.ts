@@ -109,7 +109,7 @@ function keyVolumeFacts(
     const { key, tone, text, brief } = fact;
     const hasClaim = facts.some(it => it.key === `${key.split('/')[0]}/claim`);
     if (hasClaim && brief) return [{ ...fact, text: brief, detail: text }];
-    // The disk and the summary above the board show the durability of the PVCs.
+    // The disk and the Volumes sub-tab show the durability of the PVCs.
     if (hasClaim && key.endsWith('/survival') && (isDurable || tone === 'good'))
       return [];
     if (key.endsWith('/why')) return [fact];
@@ -117,7 +117,7 @@ function keyVolumeFacts(
     if (key.endsWith('/used') && tone === 'unknown')
       return [{ ...fact, tone: 'quiet' }];
     if (!key.endsWith('/survival')) return [fact];
-    // The dashed disk and the summary already warn. The path only tells several volumes apart.
+    // The dashed disk and the protection already warn. The path only tells several volumes apart.
     if (facts.filter(it => it.key.endsWith('/path')).length === 1)
       return [{ ...fact, tone: 'quiet' }];
     const path = facts[at - 1].text;

@@ -16,7 +16,7 @@ import {
 } from '../../model/text';
 import { asTranslate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
-import { stripModel } from '../app/stripModel';
+import { quorumFact } from '../app/statusFactsModel';
 import { boardModel } from './model/board';
 import { volumeFacts } from './model/volumes';
 
@@ -351,7 +351,7 @@ describe('boardModel', () => {
     // Arabic dates contain direction marks, which are escaped in untrusted
     // text.
     const date = '22\u200f/11\u200f/2020';
-    jest.spyOn(Date.prototype, 'toLocaleDateString').mockReturnValue(date);
+    jest.spyOn(Date.prototype, 'toLocaleString').mockReturnValue(date);
     const at = '2020-11-22T10:02:31Z';
     const why = `Not since ${at}.`;
     const view = appView(1, { kind: 'web' });
@@ -395,7 +395,7 @@ it('warns while a lost server is not a voter again', () => {
   const view = consulQuorumLost();
   view.verdict.state = 'healing';
   view.quorum = { leader: 'consul-0', voters: 2, aliveVoters: 2 };
-  expect(stripModel(view, 0, t)[0].tone).toBe('warn');
+  expect(quorumFact(view, t).tone).toBe('warn');
 });
 
 it('shows the probe output that the backend sent', () => {
@@ -434,7 +434,7 @@ it.each([
 
 describe('the leader on the board and in the summary', () => {
   const shown = (view: AppView) =>
-    JSON.stringify([boardModel(view, t), stripModel(view, 0, t)]);
+    JSON.stringify([boardModel(view, t), quorumFact(view, t)]);
 
   it('is stepping down once the quorum is lost', () => {
     const view = consulQuorumLost();

@@ -11,18 +11,18 @@ import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { useReducer } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
-import { Age } from '../../components/Age';
 import { TargetCluster } from '../../components/ClusterHint';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { Time } from '../../components/Time';
 import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ClaimTable } from '../volumes/ClaimTable';
-import { RetainedSets } from '../volumes/RetainedSets';
+import { RetainedSets } from '../protection/RetainedSets';
 import { LostApps } from './LostApp';
 
 /** The pods of a deleted StatefulSet hold their PVCs for a while, so the first answer can be empty. */
@@ -91,18 +91,18 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
         <SmallTable
           label={t('volumes.deleted.snapshots', { app })}
           columns={[
-            t('volumes.snapshots.name'),
+            t('deletedApp.takenAt'),
             t('volumes.volume'),
-            t('volumes.age'),
             t('volumes.size'),
+            t('deletedApp.snapshot'),
           ]}
-          rows={item.snapshots.map(({ name, claim, takenAt = '', bytes }) => ({
+          rows={item.snapshots.map(({ name, claim, takenAt, bytes }) => ({
             key: name,
             cells: [
-              visibleText(name),
+              takenAt ? <Time instant={takenAt} /> : '–',
               visibleText(claim),
-              <Age instant={takenAt} />,
               bytes ? formatBytes(bytes) : '–',
+              visibleText(name),
             ],
           }))}
         />

@@ -15,7 +15,7 @@ import {
 import { Section } from '../../components/Section';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { RetainedSets } from '../volumes/RetainedSets';
+import { RetainedSets } from '../protection/RetainedSets';
 import { NewestBackups } from './NewestBackups';
 
 /** Which copies an app has outside its cluster. */

@@ -19,7 +19,7 @@ import { useOpenRepair } from './useOpenRepair';
 const useStyles = makeStyles(
   theme => ({
     root: {
-      margin: theme.spacing(0.5, 1.5, 0.5, 0),
+      margin: theme.spacing(0.5, 1, 0.5, 0),
       textTransform: 'none',
       textAlign: 'left',
     },
@@ -94,7 +94,8 @@ function OfferButton(
   const classes = useStyles();
   const t = useText();
   const { show } = useOpenRepair(app);
-  const name = props.name ?? repairName(request, app, t);
+  const { snapshots } = useContext(RepairOffers);
+  const name = props.name ?? repairName(request, app, t, snapshots);
   const look = {
     color: 'primary',
     variant: isUrgent ? 'contained' : 'outlined',

@@ -37,7 +37,7 @@ const useStyles = makeStyles(
  * A banner for a running repair: when it started, who approved it, and a link
  * to its progress.
  */
-function RunningRepair({ run }: { run: RepairRun }) {
+function RunningRepair({ run, view }: { run: RepairRun; view: AppView }) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -49,7 +49,7 @@ function RunningRepair({ run }: { run: RepairRun }) {
         <UserLink
           user={run.approvedBy}
           within={t('repair.run.running', {
-            what: repairName(run.request, run.ref, t),
+            what: repairName(run.request, run.ref, t, view.snapshots?.items),
             time: formatTime(run.approvedAt),
             user: visibleText(run.approvedBy),
           })}
@@ -87,7 +87,7 @@ export function OpenRepair(props: {
   const running = runningRepair(repairs.value);
   return (
     <>
-      {running && <RunningRepair run={running} />}
+      {running && <RunningRepair run={running} view={view} />}
       {open && (
         <Suspense fallback={null}>
           <PlanDialog

@@ -254,7 +254,7 @@ export function PlanDialog(props: {
     isInputValid &&
     !isUnedited;
   const canStart = hasForm && !plan.refusedBy;
-  const what = repairName(request, ref, t);
+  const what = repairName(request, ref, t, view.snapshots?.items);
   const name = useContext(TargetCluster)
     ? t('repair.onCluster', { what, ...ref })
     : what;

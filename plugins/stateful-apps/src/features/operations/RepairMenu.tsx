@@ -1,4 +1,8 @@
-import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  RepairRequest,
+  SnapshotView,
+} from '@stateful-apps/backstage-plugin-common';
 import { operationOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { createContext, lazy, Suspense, useContext, useState } from 'react';
 import { MenuButton, MenuEntry } from '../../components/MenuButton';
@@ -12,6 +16,8 @@ export const RepairOffers = createContext<{
   canDelete?: boolean;
   cannotRollBack?: boolean;
   requests: readonly RepairRequest[];
+  /** They give a restore point its time. */
+  snapshots?: readonly SnapshotView[];
 }>({ requests: [] });
 
 const DeleteDialog = lazy(() =>

@@ -7,7 +7,7 @@ import {
   canStopWaiting,
   isForwardOnly,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { useEffect, useRef } from 'react';
+import { useContext, useEffect, useRef } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/errors';
@@ -16,6 +16,7 @@ import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { repairName } from './model/repairName';
+import { RepairOffers } from './RepairMenu';
 import { RunProgress } from './RunProgress';
 import { useRepairRun } from './useRepairRun';
 
@@ -100,6 +101,7 @@ export function RunPanel(props: {
 }) {
   const classes = useRunPanelStyles();
   const t = useText();
+  const { snapshots } = useContext(RepairOffers);
   const title = useRef<HTMLHeadingElement>(null);
   const state = useRepairRun(props.app, props.id);
   // Move the focus to the panel, whether it was opened by a click or by its
@@ -116,7 +118,9 @@ export function RunPanel(props: {
     <section className={classes.root} aria-label={t('repair.run.title')}>
       <div className={classes.head}>
         <h3 ref={title} tabIndex={-1} className={classes.title}>
-          {run ? repairName(run.request, run.ref, t) : t('repair.run.title')}
+          {run
+            ? repairName(run.request, run.ref, t, snapshots)
+            : t('repair.run.title')}
         </h3>
         {run?.state === 'running' && <CancelButton run={run} />}
         <Button

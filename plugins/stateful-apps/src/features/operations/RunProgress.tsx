@@ -7,7 +7,7 @@ import {
   describeRun,
   isRestore,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { useState } from 'react';
+import { useContext, useState } from 'react';
 import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
 import { Collapsible } from '../../components/Collapsible';
 import { saveFile } from '../../components/saveFile';
@@ -19,8 +19,9 @@ import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
 import { GuideLinks } from '../manual/GuideLinks';
 import { Elapsed } from './Elapsed';
-import { runModel } from './model/run';
-import { NextButtons } from './OfferButtons';
+import { runModel, splitUndo } from './model/run';
+import { NextButtons, OfferButtons } from './OfferButtons';
+import { RepairOffers } from './RepairMenu';
 import { RestoreFollowUp } from './restore/RestoreOffers';
 import { SavedFiles } from './SavedFiles';
 import { StepNotes, StepProgress } from './StepProgress';
@@ -85,7 +86,11 @@ const useRunProgressStyles = makeStyles(
       overflowWrap: 'anywhere',
     },
     icon: { fontSize: '1.25rem', flex: 'none', marginTop: 2 },
-    caveats: { margin: 0, paddingLeft: theme.spacing(2.5) },
+    caveats: {
+      margin: 0,
+      paddingLeft: theme.spacing(2.5),
+      fontSize: '0.8125rem',
+    },
     word: { fontWeight: 700 },
     quiet: {
       overflowWrap: 'anywhere',
@@ -131,7 +136,8 @@ export function RunProgress(props: {
     done: String(done),
     steps: String(steps.length),
   });
-  const caveats = caveatsOfRun(run);
+  const { requests } = useContext(RepairOffers);
+  const { caveats, undo } = splitUndo(caveatsOfRun(run), requests);
   const isFolded = tone === 'good';
   const [showsAll, setShowsAll] = useState(false);
   // The board below follows the run, so only steps with a problem take room.
@@ -234,6 +240,10 @@ export function RunProgress(props: {
         labelOf={it =>
           it.repair === run.request.repair ? t('diagnosis.retry') : undefined
         }
+      />
+      <OfferButtons
+        label={t('backups.restore.undo')}
+        matches={it => it === undo}
       />
       {!isRunning && isRestore(run.request) && (
         <RestoreFollowUp run={run} request={run.request} />

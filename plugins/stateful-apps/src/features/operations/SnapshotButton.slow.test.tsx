@@ -44,7 +44,7 @@ describe('taking a snapshot', () => {
   }
 
   it('takes one click', async () => {
-    const backend = show('/?tab=volumes');
+    const backend = show('/?tab=protection');
     await user.click(await screen.findByText('Snapshot now'));
     await expectStarted(backend);
     expect(screen.queryByRole('dialog')).toBeNull();
@@ -81,14 +81,14 @@ describe('taking a snapshot', () => {
       /Accept each risk/,
     ],
   ])('opens a plan with %j instead', async (more, text) => {
-    const backend = show('/?tab=volumes', more);
+    const backend = show('/?tab=protection', more);
     await user.click(await screen.findByText('Snapshot now'));
     await screen.findByText(text);
     expect(backend.approvals).toEqual([]);
   });
 
   it('says why it did not start', async () => {
-    show('/?tab=volumes').approvalFailure = {
+    show('/?tab=protection').approvalFailure = {
       status: 409,
       name: 'ConflictError',
       message: 'Busy.',

@@ -9,7 +9,7 @@ import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/errors';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
-import { randomUuid } from './useApproval';
+import { randomUuid } from './randomUuid';
 import { useLostResponse } from './useLostResponse';
 import { useOpenRepair } from './useOpenRepair';
 

@@ -13,16 +13,8 @@ import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { missingConsent } from './model/plan';
 import { useLostResponse } from './useLostResponse';
+import { randomUuid } from './randomUuid';
 import { DisplayedPlan } from './usePlan';
-
-/** A random UUID. `crypto.randomUUID` is unavailable on pages served without TLS. */
-export function randomUuid(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(30));
-  const digits = Array.from(bytes, byte => (byte % 16).toString(16));
-  // Version 4, in the variant of RFC 9562.
-  const form = 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx';
-  return form.replace(/x/g, () => digits.pop()!);
-}
 
 /** The state of a plan's approval form. */
 export interface ConsentState {

@@ -1,106 +1,69 @@
-import { makeStyles } from '@material-ui/core/styles';
 import {
   LOSS_KINDS,
-  ProtectedVolume,
-  SurvivalAnswer,
+  Protection,
   SurvivingCopy,
 } from '@stateful-apps/backstage-plugin-common';
 import { Age } from '../../components/Age';
-import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { SmallTable } from '../../components/SmallTable';
+import { useBackupStyles } from '../../components/useBackupStyles';
+import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { Tone } from '../../model/appearance';
 import { visibleText } from '../../model/text';
+import { basesOf } from './answerModel';
+import { mergeAlike, nameSome } from './pointsModel';
 
-const TONES: Record<SurvivalAnswer, Tone> = {
-  yes: 'good',
-  no: 'warn',
-  unknown: 'unknown',
-};
-
-const useStyles = makeStyles(
-  theme => ({
-    root: { flexBasis: '100%', minWidth: 0 },
-    table: {
-      borderCollapse: 'collapse',
-      fontSize: '0.8125rem',
-      '& caption': { textAlign: 'left', color: toneColor('quiet', theme) },
-      '& th, & td': {
-        padding: theme.spacing(0.25, 2, 0.25, 0),
-        textAlign: 'left',
-        verticalAlign: 'top',
-        borderBottom: `1px solid ${theme.palette.divider}`,
-        overflowWrap: 'normal',
-        [theme.breakpoints.down('xs')]: {
-          paddingRight: theme.spacing(0.75),
-          fontSize: '0.75rem',
-        },
-      },
-      '& tbody th': { fontWeight: 400, overflowWrap: 'anywhere' },
-    },
-    detail: { color: toneColor('quiet', theme) },
-    // The reason above names the source too.
-    source: { [theme.breakpoints.down('xs')]: { display: 'none' } },
-  }),
-  { name: 'StatefulAppsSurvivalTable' },
-);
-
-function Cell({ answer, basis, statedBy, source, takenAt }: SurvivingCopy) {
-  const classes = useStyles();
+function Answer({ answer, basis, statedBy, source, takenAt }: SurvivingCopy) {
   const tones = useToneStyles();
   const t = useText();
   return (
-    <td>
-      <strong className={tones[TONES[answer]]}>
-        {t(`fleet.protection.answer.${answer}`)}
-      </strong>{' '}
-      {basis && (
-        <span className={classes.detail}>
-          (
-          {statedBy
-            ? t('fleet.protection.statedBy', { name: visibleText(statedBy) })
-            : t(`fleet.protection.basis.${basis}`)}
-          )
-        </span>
-      )}
+    <div className={tones.quiet}>
+      <strong className={tones[answer === 'yes' ? 'good' : 'quiet']}>
+        {t(`protection.answer.${answer}`)}
+      </strong>
+      {basis &&
+        ` (${
+          statedBy
+            ? t('protection.statedBy', { name: visibleText(statedBy) })
+            : t(`protection.basis.${basis}`)
+        })`}
       {takenAt && (
-        <div className={classes.detail}>
-          <span className={classes.source}>{source}, </span>
-          <Age instant={takenAt} />
+        <div>
+          {visibleText(source ?? '')}, <Age ago instant={takenAt} />
         </div>
       )}
-    </td>
+    </div>
   );
 }
 
-/** One row per PVC, and one column per loss. */
-export function SurvivalTable({ volumes }: { volumes: ProtectedVolume[] }) {
-  const classes = useStyles();
+/** One column per loss, and one row for all PVCs with the same answers. */
+export function SurvivalTable({ protection }: { protection: Protection }) {
+  const shared = useBackupStyles();
   const t = useText();
+  const label = t('protection.losses.table');
   return (
-    <div className={classes.root}>
-      <table className={classes.table}>
-        <caption>{t('fleet.protection.table')}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{t('fleet.protection.data')}</th>
-            {LOSS_KINDS.map(loss => (
-              <th key={loss} scope="col">
-                {t(`fleet.protection.loss.${loss}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {volumes.map(volume => (
-            <tr key={volume.name}>
-              <th scope="row">{volume.name}</th>
-              {LOSS_KINDS.map(loss => (
-                <Cell key={loss} {...volume[loss]} />
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <>
+      <p className={shared.text}>{label}</p>
+      <SmallTable
+        label={label}
+        columns={[
+          t('protection.losses.data'),
+          ...LOSS_KINDS.map(loss => t(`protection.loss.${loss}`)),
+        ]}
+        rows={mergeAlike(protection.volumes ?? []).map(
+          ({ names, answers }) => ({
+            key: names[0],
+            cells: [
+              <span title={names.join(', ')}>{nameSome(names, t)}</span>,
+              ...answers.map(it => <Answer {...it} />),
+            ],
+          }),
+        )}
+      />
+      {basesOf(protection).map(basis => (
+        <p key={basis} className={shared.note}>
+          {t(`protection.basisHelp.${basis}`)}
+        </p>
+      ))}
+    </>
   );
 }

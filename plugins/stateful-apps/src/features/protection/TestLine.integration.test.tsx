@@ -3,7 +3,8 @@ import { http, HttpResponse } from 'msw';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { TestLine } from './TestLine';
+import { ProtectionAnswer } from './ProtectionAnswer';
+import { ProtectionSummary } from './ProtectionSummary';
 
 const server = mockServer();
 const app = { cluster: 'one', namespace: 'shop', name: 'db' };
@@ -52,21 +53,24 @@ async function show(status: object, permissions = ALL) {
           );
     }),
   );
-  renderWithBackend(
-    <TestLine
-      app={app}
-      status={{ reason: 'Why.', testedAt: ago(185), ...status }}
-    />,
+  const test = { reason: 'Why.', testedAt: ago(185), ...status };
+  const protection = { state: 'protected', reason: '', test };
+  const view = { ref: app, set: {}, verdict: {}, protection };
+  const { container } = renderWithBackend(
+    <>
+      <ProtectionAnswer view={view} isOutdated={false} details="" />
+      <ProtectionSummary view={view} protection={protection} />
+    </>,
   );
   const word = await screen.findByText(/^Restore test: /);
-  return { word, line: word.parentElement!.parentElement!, posted };
+  return { word, line: container, posted };
 }
 
-it('shows a pass in one line, and why a test does not start', async () => {
+it('shows a pass with its figures, and why a test does not start', async () => {
   const { word, line, posted } = await show({ state: 'passed', last: passed });
   expect(word.className).toContain('good');
-  expect(line.textContent).toBe(
-    'Restore test: Passed3 h ago · the copy was 2 h old · usable after 2 minTest nowShow results',
+  expect(line).toHaveTextContent(
+    /Restore test: Passed3 h ago.*the copy was 2 h old, usable after 2 min/,
   );
   fireEvent.click(screen.getByText('Test now'));
   await screen.findByText(/could not be started: It has no snapshot/);
@@ -75,7 +79,7 @@ it('shows a pass in one line, and why a test does not start', async () => {
 
 it.each([
   ['readable', /Files readable.*no database opened them/],
-  ['never', /Never testedTest now.*Why\./],
+  ['never', /Never tested.*Why\./],
   ['not-tested', /Not tested.*Why\./],
 ])('does not show %s as a pass', async (state, text) => {
   const { word, line } = await show({ state });
@@ -90,7 +94,7 @@ it("shows a pass's note, a running test, and why none is scheduled", async () =>
     running: { startedAt: ago(2.1) },
     skipped: 'Too large.',
   });
-  expect(line).toHaveTextContent(/running for 2 min\..*Why\.Too large\./);
+  expect(line).toHaveTextContent(/running for 2 min\..*Why\..*Too large\./);
   expect(screen.getByRole('button', { name: 'Test now' })).toBeDisabled();
 });
 
@@ -100,7 +104,9 @@ it('lists the results with their logs, and accepts in two steps', async () => {
   const { line, posted } = await show(acceptable);
   fireEvent.click(screen.getByText('Show results'));
   const [, first, second] = await screen.findAllByRole('row');
-  expect(first).toHaveTextContent(/Failedauto-1 \(db-0\).*old<b>Gone<\/b>/);
+  expect(first).toHaveTextContent(
+    /Failed.*\d:\d\d.* \(db-0\).*old<b>Gone<\/b>/,
+  );
   expect(second).toHaveTextContent('Files readable');
   fireEvent.click(screen.getAllByText('Show the log')[0]);
   await screen.findByText('<i>x</i>');

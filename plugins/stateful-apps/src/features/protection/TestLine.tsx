@@ -1,15 +1,13 @@
 import { useApi } from '@backstage/core-plugin-api';
 import Box from '@material-ui/core/Box';
-import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppRef,
   RestoreTestStatus,
   statefulAppsBackupRehearsePermission,
   statefulAppsBackupRestorePermission,
-  statefulAppsDiagnosticsReadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { useState } from 'react';
+import { ReactNode } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { errorMessage } from '../../api/errors';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
@@ -17,35 +15,15 @@ import { Age } from '../../components/Age';
 import { Button } from '../../components/Button';
 import { Collapsible } from '../../components/Collapsible';
 import { TextButton } from '../../components/TextButton';
-import { toneColor } from '../../components/useToneStyles';
+import { Time } from '../../components/Time';
+import { useToneStyles } from '../../components/useToneStyles';
 import { useAccess } from '../../hooks/useAccess';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
 import { GuideLinks } from '../manual/GuideLinks';
-import { ago } from './ProtectionFacts';
-import { TestButton } from './TestButton';
+import { describeSchedule } from './scheduleModel';
 import { testFigures } from './testModel';
-import { TestResults } from './TestResults';
-import { TestState } from './TestState';
-
-const useStyles = makeStyles(
-  theme => ({
-    root: { flexBasis: '100%', minWidth: 0 },
-    line: {
-      display: 'flex',
-      flexWrap: 'wrap',
-      alignItems: 'center',
-      columnGap: theme.spacing(1.5),
-    },
-    state: { fontWeight: 600 },
-    quiet: { color: toneColor('quiet', theme) },
-    results: {
-      overflowWrap: 'normal',
-      '& p': { margin: theme.spacing(0.5, 0) },
-    },
-  }),
-  { name: 'StatefulAppsTestLine' },
-);
+import { useStartTest } from './useStartTest';
 
 /** It takes a second step, so that the failure is read first. */
 function Accept({ app, id }: { app: AppRef; id: string }) {
@@ -76,82 +54,70 @@ function Accept({ app, id }: { app: AppRef; id: string }) {
   );
 }
 
-/** The result of an app's restore tests. It has one line while all is well. */
+/** When restores are tested, and what the last test found. Its result stands at the top of the tab. */
 export function TestLine(props: {
   app: AppRef;
   status: RestoreTestStatus;
   /** What the page already says above it. */
-  said?: string;
-  isOutdated?: boolean;
+  said: string;
+  /** The button that shows all results. */
+  children: ReactNode;
 }) {
-  const { app, status, isOutdated } = props;
-  const { state, reason, testedAt, last, running, skipped } = status;
-  const classes = useStyles();
+  const { app, status } = props;
+  const { state, reason, last, running, skipped, schedule, nextAt } = status;
+  const tones = useToneStyles();
   const t = useText();
-  const hasApi = useApi(statefulAppsApiRef).restoreTests !== undefined;
   const { isDenied } = useAccess(app);
-  const [isOpen, setOpen] = useState(false);
-  const isWell = (state === 'passed' || state === 'readable') && !last?.code;
+  const { start, isStarting, alert } = useStartTest(app);
   const figures = [
     ...(state === 'readable' ? [t('restoreTests.noDatabase')] : []),
-    ...(last ? testFigures(last, t) : []),
+    ...(last && state !== 'never' ? testFigures(last, t) : []),
   ];
   return (
-    <div className={classes.root}>
-      <div className={classes.line}>
-        <TestState
-          isLabeled
-          result={state}
-          isOutdated={isOutdated}
-          className={classes.state}
-        />
-        {state !== 'never' && testedAt && (
-          <span>
-            {ago(testedAt, t)}
-            {figures.map(it => ` · ${it}`)}
-          </span>
-        )}
-        {running && !isOutdated && (
-          <span>
-            {t('restoreTests.running')} <Age instant={running.startedAt} />.
-          </span>
-        )}
-        {!isDenied(statefulAppsBackupRehearsePermission) && (
-          <TestButton app={app} disabled={running !== undefined}>
-            {t('restoreTests.start')}
-          </TestButton>
-        )}
-        {hasApi && (
-          <TextButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {t(`restoreTests.results.${isOpen ? 'hide' : 'show'}`)}
-          </TextButton>
-        )}
+    <>
+      <div>
+        {schedule
+          ? describeSchedule({ text: schedule }, t)
+          : t('restoreTests.unscheduled')}
       </div>
-      {!isWell && !props.said?.includes(reason) && (
+      {running ? (
         <div>
+          {t('restoreTests.running')} <Age instant={running.startedAt} />.
+        </div>
+      ) : (
+        nextAt && (
+          <div>
+            {t('protection.schedule.next')} <Time instant={nextAt} />
+          </div>
+        )
+      )}
+      <div className={tones.quiet}>
+        {!props.said.includes(reason) && (
           <GuideLinks text={visibleSentence(reason)} />
-        </div>
+        )}
+        {figures.length > 0 && ` (${figures.join(', ')})`}{' '}
+        {skipped && <GuideLinks text={visibleSentence(skipped)} />}
+      </div>
+      {start && (
+        <Box display="flex" flexWrap="wrap" gridColumnGap={12}>
+          {!isDenied(statefulAppsBackupRehearsePermission) && (
+            <TextButton
+              disabled={isStarting || running !== undefined}
+              onClick={() => start({})}
+            >
+              {t('restoreTests.start')}
+            </TextButton>
+          )}
+          {props.children}
+        </Box>
       )}
-      {skipped && (
-        <div className={classes.quiet}>
-          <GuideLinks text={visibleSentence(skipped)} />
-        </div>
-      )}
-      {hasApi &&
+      {!running && alert}
+      {start &&
         status.isAcceptable &&
         last &&
         !isDenied(statefulAppsBackupRestorePermission) && (
           <Accept key={last.id} app={app} id={last.id} />
         )}
-      {isOpen && (
-        <div className={classes.results}>
-          <TestResults
-            app={app}
-            status={status}
-            hasLogs={!isDenied(statefulAppsDiagnosticsReadPermission)}
-          />
-        </div>
-      )}
-    </div>
+    </>
   );
 }

@@ -5,6 +5,7 @@ import {
   AppRef,
   RestoreTest,
   RestoreTestStatus,
+  statefulAppsDiagnosticsReadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import useAsync from 'react-use/esm/useAsync';
 import { errorMessage } from '../../api/errors';
@@ -12,9 +13,10 @@ import { StatefulAppsApi, statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { SmallTable } from '../../components/SmallTable';
+import { Time } from '../../components/Time';
+import { useAccess } from '../../hooks/useAccess';
 import { useAppQuery } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
-import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { resultOf, testFigures } from './testModel';
 import { TestState } from './TestState';
@@ -74,32 +76,33 @@ function Details(props: { app: AppRef; test: RestoreTest; hasLog: boolean }) {
   );
 }
 
-/** An app's newest restore tests, and when the next one is due. */
-export function TestResults(props: {
-  app: AppRef;
-  status: RestoreTestStatus;
-  hasLogs: boolean;
-}) {
+/** An app's newest restore tests. */
+export function TestResults(props: { app: AppRef; status: RestoreTestStatus }) {
   const { app, status } = props;
-  const { last, running, nextAt } = status;
+  const { last, running } = status;
+  const { isDenied } = useAccess(app);
+  const hasLogs = !isDenied(statefulAppsDiagnosticsReadPermission);
   const t = useText();
   const mark = [last?.id, last?.acceptedBy, running?.id].join();
   const { value, error } = useAppQuery(app, mark, loadTests);
   const row = (test: RestoreTest) => [
-    formatTime(test.startedAt),
+    <Time instant={test.startedAt} />,
     <TestState result={resultOf(test)} />,
     <>
-      <div>
-        {visibleText(test.copy)}
+      <div title={visibleText(test.copy)}>
+        {test.takenAt ? (
+          <Time instant={test.takenAt} />
+        ) : (
+          visibleText(test.copy)
+        )}
         {test.ordinal !== undefined && ` (${app.name}-${test.ordinal})`}
       </div>
       {testFigures(test, t).join(', ')}
     </>,
-    <Details app={app} test={test} hasLog={props.hasLogs} />,
+    <Details app={app} test={test} hasLog={hasLogs} />,
   ];
   return (
     <>
-      {nextAt && <p>{t('restoreTests.next', { time: formatTime(nextAt) })}</p>}
       {error && (
         <Alert severity="error">
           {t('restoreTests.results.failed', {

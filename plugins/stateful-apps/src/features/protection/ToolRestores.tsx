@@ -10,36 +10,42 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 
+/** The commands that restore another tool's copy, after their warning. */
+export function RestoreSteps(props: Pick<ToolRestore, 'warning' | 'steps'>) {
+  const t = useText();
+  return (
+    <>
+      <Box my={1}>
+        <Alert severity="warning">{visibleText(props.warning)}</Alert>
+      </Box>
+      {props.steps.map(({ sentence, command }, index) => (
+        <CopyBlock
+          key={command}
+          title={`${index + 1}. ${visibleText(sentence)}`}
+          text={command}
+          copyLabel={t('diagnosis.copyCommand')}
+        />
+      ))}
+    </>
+  );
+}
+
 function Restore({ source, takenAt, claims, warning, steps }: ToolRestore) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   return (
     <Box my={1} width="100%" minWidth={0}>
       <Typography variant="body2">
-        {t('fleet.protection.tool.has', {
+        {t('protection.tool.has', {
           source: visibleText(source),
           claims: visibleText(claims.join(', ')),
           time: formatTime(takenAt),
         })}{' '}
         <TextButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {t(`fleet.protection.tool.${isOpen ? 'hide' : 'show'}`)}
+          {t(`protection.tool.${isOpen ? 'hide' : 'show'}`)}
         </TextButton>
       </Typography>
-      {isOpen && (
-        <>
-          <Box my={1}>
-            <Alert severity="warning">{visibleText(warning)}</Alert>
-          </Box>
-          {steps.map(({ sentence, command }, index) => (
-            <CopyBlock
-              key={command}
-              title={`${index + 1}. ${visibleText(sentence)}`}
-              text={command}
-              copyLabel={t('diagnosis.copyCommand')}
-            />
-          ))}
-        </>
-      )}
+      {isOpen && <RestoreSteps warning={warning} steps={steps} />}
     </Box>
   );
 }

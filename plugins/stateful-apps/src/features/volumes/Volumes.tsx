@@ -11,8 +11,7 @@ import { Fact } from '../../model/Fact';
 import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 import { retentionFacts, VolumeRow, volumeRows } from './model';
-import { SnapshotCopy } from './SnapshotCopy';
-import { ReplacedVolumes, Snapshots } from './Snapshots';
+import { ReplacedVolumes } from './ReplacedVolumes';
 
 /** PVCs of ordinals that no longer exist. */
 function LeftoverClaims(props: { claims: ClaimView[] }) {
@@ -62,7 +61,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsVolumes' },
 );
 
-/** The app's PVCs with usage, policies and placement, followed by its snapshots and leftover PVCs. */
+/** The app's PVCs with usage, policies and placement, followed by its replaced and leftover PVCs. */
 export function Volumes({ view }: { view: AppView }) {
   const t = useText();
   const rows = volumeRows(view, t);
@@ -86,8 +85,6 @@ export function Volumes({ view }: { view: AppView }) {
           <Retention facts={retention} asOf={view.asOf} />
         )}
       </Section>
-      <SnapshotCopy view={view} />
-      <Snapshots view={view} />
       <ReplacedVolumes
         claims={view.leftoverClaims.filter(it => it.replacedIn)}
       />

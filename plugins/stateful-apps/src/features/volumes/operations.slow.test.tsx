@@ -11,6 +11,7 @@ import { userEvent } from '@testing-library/user-event';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { chooseInRow } from '../../__testUtils__/subTabs';
 import { formatTime } from '../../model/format';
 import { AppBoard } from '../app/AppBoard';
 import { DeletedSets } from '../deletedApps/DeletedSets';
@@ -35,6 +36,15 @@ describe('volume operations', () => {
     server.use(...backend.handlers);
     renderWithBackend(<AppBoard app={inputs.ref} />, { path });
     return backend;
+  }
+
+  /** Opens the newest set, and returns the row of a replica's PVC. */
+  async function rowOf(replica: string) {
+    const points = await screen.findByLabelText('Restore points', {
+      selector: 'table',
+    });
+    await user.click(points.querySelector('[aria-expanded]')!);
+    return within(points).getByText(replica).closest('tr')!;
   }
 
   it('offers no approval until the plan for the typed size is reviewed', async () => {
@@ -66,12 +76,8 @@ describe('volume operations', () => {
   });
 
   it('opens the copy of one replica', async () => {
-    const backend = show('/?tab=volumes', withSnapshots);
-    await user.click(
-      await screen.findByLabelText(
-        'Open a copy: Open first of web-1 as a copy',
-      ),
-    );
+    const backend = show('/?tab=protection', withSnapshots);
+    await chooseInRow(await rowOf('web-1'), 'Open a copy…');
     await waitFor(() =>
       expect(backend.plansAsked).toContain(
         '?repair=copy-snapshot&snapshot=first&ordinal=1',
@@ -79,14 +85,14 @@ describe('volume operations', () => {
     );
     await screen.findByLabelText(/^Reason/);
     const dialog = within(screen.getByRole('dialog'));
-    const name = /^Open first of web-1 as a copy/;
+    const name = /^Open a copy of web-1 from .*\d:\d\d/;
     expect(dialog.getByRole('heading', { name })).toBeVisible();
     expect(dialog.getByRole('button', { name })).toBeVisible();
   });
 
   it('shows how to enter a copy and when it expires, and opens its deletion', async () => {
     const expiresAt = '2030-01-02T03:04:05.000Z';
-    const backend = show('/?tab=volumes', inputs => {
+    const backend = show('/?tab=protection', inputs => {
       const owner = { kind: 'Pod', name: 'web-copy', uid: 'copy' };
       inputs.events.push({
         involved: owner,
@@ -117,11 +123,15 @@ describe('volume operations', () => {
     );
   });
 
-  it('lists the snapshots, and opens the restore of one replica', async () => {
-    const backend = show('/?tab=volumes', withSnapshots);
-    expect(await screen.findByText('www-web-0-first')).toBeVisible();
-    expect(screen.getByText('Last snapshot')).toBeVisible();
-    await user.click(await screen.findByLabelText('Restore web-0 from first'));
+  it('lists a set as one row, which opens to the restore of one replica', async () => {
+    const backend = show('/?tab=protection', withSnapshots);
+    expect(
+      (await screen.findByText('Restore all…')).closest('tr'),
+    ).toHaveTextContent('Manual first2 PVCs');
+    expect(screen.queryByText(/www-web-0-first/)).toBeNull();
+    const row = await rowOf('web-0');
+    expect(row).toHaveTextContent('VolumeSnapshot www-web-0-first');
+    await user.click(within(row).getByText('Restore…'));
     await waitFor(() =>
       expect(backend.plansAsked).toContain(
         '?repair=restore-volumes&snapshot=first&ordinal=0',
@@ -129,27 +139,31 @@ describe('volume operations', () => {
     );
   });
 
-  it('reaches a set that is older than the first page', async () => {
-    show('/?tab=volumes', inputs => {
+  it('reaches a set that is older than the first page, and deletes it', async () => {
+    const backend = show('/?tab=protection', inputs => {
       const { items } = withSnapshots(inputs).snapshots;
       const newer = {
         ...items[0],
-        set: 'new',
         isReady: false,
         takenAt: '2099-01-01T00:00:00Z',
       };
-      for (let i = 0; i < 100; i++) items.push({ ...newer, name: `s${i}` });
+      for (let i = 0; i < 10; i++)
+        items.push({ ...newer, name: `s${i}`, set: `s${i}` });
     });
-    const older = await screen.findByText('Show older snapshots');
-    expect(screen.queryByText('www-web-0-first')).toBeNull();
+    const older = await screen.findByText('Show older restore points (1)');
+    expect(screen.queryByText(/^Restore( all)?…/)).toBeNull();
     await user.click(older);
-    expect(screen.getByLabelText('Restore web-0 from first')).toBeVisible();
-    expect(screen.getAllByText('Delete set…')).toHaveLength(2);
     expect(older).not.toBeInTheDocument();
+    await chooseInRow(screen.getByText('first').closest('tr')!, 'Delete set…');
+    await waitFor(() =>
+      expect(backend.plansAsked).toContain(
+        '?repair=delete-snapshot&snapshot=first',
+      ),
+    );
   });
 
-  it('marks a tested snapshot, and tests the chosen one', async () => {
-    const backend = show('/?tab=volumes', withSnapshots);
+  it('marks a set by its worst test, and tests the chosen replica', async () => {
+    const backend = show('/?tab=protection', withSnapshots);
     const [view] = backend.views;
     const test = { state: 'never', reason: '' } as const;
     view.protection = { state: 'unprotected', reason: '', test };
@@ -163,9 +177,12 @@ describe('volume operations', () => {
         return HttpResponse.json({}, { status: 202 });
       }),
     );
-    const row = (await screen.findByText('files readable')).closest('tr')!;
-    expect(screen.getByText('failed its restore test')).toBeVisible();
-    await user.click(within(row).getByText('Test'));
+    expect(
+      (await screen.findByText('Restore all…')).closest('tr'),
+    ).toHaveTextContent('Failed (1 of 2 PVCs)');
+    const row = await rowOf(`web-${second.ordinal}`);
+    expect(row).toHaveTextContent('Files readable');
+    await chooseInRow(row, 'Test');
     await waitFor(() =>
       expect(bodies).toEqual([{ snapshot: 'first', ordinal: second.ordinal }]),
     );
@@ -173,10 +190,12 @@ describe('volume operations', () => {
 
   it('does not conclude from missing snapshots that there is no backup', async () => {
     show(
-      '/?tab=volumes',
+      '/?tab=protection',
       inputs => (withSnapshots(inputs).snapshots.items = []),
     );
-    expect(await screen.findByText(/Velero may keep backups/)).toBeVisible();
+    expect(
+      await screen.findByText(/Another tool may keep backups/),
+    ).toBeVisible();
   });
 
   it('warns before the command that deletes the PVCs of a deleted StatefulSet', async () => {

@@ -37,7 +37,7 @@ export function emptyStartRisk(
   const retained = inputs.snapshots?.retained?.find(isMissing);
   if (retained)
     return {
-      sentence: `${starts} The retained set ${retained.set} has its data. Import and restore it first, on the Volumes sub-tab.`,
+      sentence: `${starts} The retained set ${retained.set} has its data. Import and restore it first, on the Protection sub-tab.`,
     };
   const filled = added.indexOf(missing[0].slot);
   return filled > 0 &&

@@ -107,6 +107,7 @@ function identityHead(
 ): Omit<IdentityModel, 'cells'> {
   const { ordinal, name, state, reason, pod, role, data } = identity;
   const isDrawn =
+    (reason === 'VolumeLost' && identity.volumes.some(it => it.earlierData)) ||
     (reason === 'NoQuorum' && data === 'only-copy') ||
     (reason === 'CannotJoin' && data === 'empty');
   let absent: string | undefined;

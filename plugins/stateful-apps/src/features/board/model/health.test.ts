@@ -5,7 +5,7 @@ import { appView } from '../../../__testUtils__/appView';
 import { identityView } from '../../../__testUtils__/identityView';
 import { asTranslate } from '../../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../../translations/translationRef';
-import { stripModel } from '../../app/stripModel';
+import { quorumFact } from '../../app/statusFactsModel';
 import { fleetRow } from '../../fleet/model';
 import { overviewModel } from '../overviewModel';
 import { boardModel } from './board';
@@ -53,7 +53,7 @@ describe('an app with a member health provider', () => {
   });
 
   it('shows an unknown quorum as unknown in the strip and the fleet', () => {
-    expect(stripModel(view, 0, t)[0]).toMatchObject({
+    expect(quorumFact(view, t)).toMatchObject({
       label: t('app.strip.quorum'),
       tone: 'unknown',
     });

@@ -2,11 +2,14 @@ import {
   AppRef,
   RepairRequest,
   RestoreRequest,
+  SnapshotView,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   isRestore,
+  setNameOf,
   takes,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { formatTime } from '../../../model/format';
 import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
@@ -24,11 +27,12 @@ function restoreName({ keys, prefix }: RestoreRequest, t: Translate): string {
   );
 }
 
-/** The name of an operation, as a button label. */
+/** The name of an operation, as a button label. A set among `snapshots` is named by its time. */
 export function repairName(
   request: RepairRequest,
   { name }: AppRef,
   t: Translate,
+  snapshots: readonly SnapshotView[] = [],
 ): string {
   if (isRestore(request)) return restoreName(request, t);
   const given: Record<string, unknown> = request;
@@ -36,6 +40,15 @@ export function repairName(
     visibleText(String(given[parameter] ?? ''));
   const target =
     given.ordinal === undefined ? name : `${name}-${given.ordinal}`;
+  // The snapshots are newest first, and a set is as old as its oldest.
+  const takenAt = snapshots
+    .filter(it => it.takenAt && setNameOf(it) === given.snapshot)
+    .at(-1)?.takenAt;
+  if (takenAt && takes(request, 'snapshot'))
+    return t(`repair.point.${request.repair}`, {
+      target,
+      time: formatTime(takenAt),
+    });
   // The type checker requires each value that any label has.
   const values = {
     target,

@@ -1,4 +1,8 @@
-import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
+import {
+  RepairRequest,
+  RepairRun,
+  RepairState,
+} from '@stateful-apps/backstage-plugin-common';
 import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
 import { Tone } from '../../../model/appearance';
 import { formatTime } from '../../../model/format';
@@ -107,4 +111,21 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
     current,
     steps,
   };
+}
+
+/** A plan has this sentence only if the app is known to survive the undo. */
+const UNDO = / ?To undo the restore, restore (replaced-\w+)\./;
+
+/** Takes the undo of a restore of volumes out of a run's caveats, if a button can offer it. */
+export function splitUndo(
+  caveats: string[],
+  offers: readonly RepairRequest[],
+): { caveats: string[]; undo?: RepairRequest } {
+  const set = UNDO.exec(caveats.join(' '))?.[1];
+  // The offer for all replicas follows those for each.
+  const undo = offers
+    .filter(it => it.repair === 'restore-volumes' && it.snapshot === set)
+    .at(-1);
+  if (!undo) return { caveats };
+  return { caveats: caveats.flatMap(it => it.replace(UNDO, '') || []), undo };
 }

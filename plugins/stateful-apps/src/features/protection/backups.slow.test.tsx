@@ -9,12 +9,12 @@ import { FakeBackups } from '../../__testUtils__/FakeBackups';
 import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
-import { openTab } from '../../__testUtils__/subTabs';
+import { chooseInRow, openTab } from '../../__testUtils__/subTabs';
 import { saveFile } from '../../components/saveFile';
 import { EntityStateful } from '../entity/EntityStateful';
 import { StatefulCard } from '../entity/StatefulCard';
 import { Fleet } from '../fleet/Fleet';
-import { BackupsPanel } from './BackupsPanel';
+import { ProtectionPanel } from './ProtectionPanel';
 
 jest.mock('../../components/saveFile');
 
@@ -36,29 +36,20 @@ describe('the backup status', () => {
     renderWithBackend(element, { entity: consulEntity });
   }
 
-  it('opens the sub-tab from beside the status', async () => {
+  it('loads the backups only on their sub-tab', async () => {
     show(<EntityStateful />, { state: 'ok', lastAt });
-    const status = await screen.findByRole('link', {
-      name: 'Last backup 4 min ago',
-    });
+    await screen.findByText('Inspect');
     expect(backups.requests).toEqual([]);
-    await user.click(status);
-    await screen.findByRole('table', { name: 'Stored backups' });
-    expect(screen.getByRole('tab', { selected: true })).toHaveTextContent(
-      'Backups',
-    );
-    expect(status).toHaveFocus();
+    await openTab('Protection');
+    await screen.findByRole('table', { name: 'Restore points' });
   });
 
   it('says why backups are disabled', async () => {
     backups.view.disabled = 'Set statefulApps.backups.enabled.';
     show(<EntityStateful />, undefined);
-    await openTab('Backups');
+    await openTab('Protection');
     await screen.findByText('Set statefulApps.backups.enabled.');
     expect(screen.queryByText('Back up now')).toBeNull();
-    expect(screen.getByText(/Last backup/).closest('a')).toHaveTextContent(
-      'backups not enabled',
-    );
   });
 
   it('points from the status to the backup that holds missing keys', async () => {
@@ -75,7 +66,7 @@ describe('the backup status', () => {
       await screen.findByRole('link', { name: /keys dropped sharply/ }),
     );
     await screen.findByText('Down from 301');
-    expect(screen.getByText('old').closest('tr')).toHaveTextContent(
+    expect(screen.getAllByText('Restore…')[1].closest('tr')).toHaveTextContent(
       'Last backup before a drop',
     );
     await user.click(screen.getByText(/^Compare the backup of/));
@@ -98,12 +89,20 @@ describe('the backup status', () => {
   });
 });
 
-describe('BackupsPanel', () => {
-  const show = () =>
-    renderWithBackend(<BackupsPanel view={consulView(3)} />).container;
-  const rowOf = async id => (await screen.findByText(id)).closest('tr');
-  const press = async (action, id) =>
-    user.click(within(await rowOf(id)).getByText(action));
+describe("a Consul's restore points", () => {
+  function show() {
+    const schedule = { text: '1h', intervalSeconds: 3600 };
+    const protection = { state: 'protected', reason: '', schedule };
+    const view = consulView(3, { protection });
+    server.use(...new FakeBackend([view]).handlers);
+    return renderWithBackend(<ProtectionPanel view={view} />).container;
+  }
+  async function rowOf(id) {
+    const { createdAt } = backups.view.items.find(it => it.id === id);
+    const table = await screen.findByRole('table', { name: 'Restore points' });
+    return table.querySelector(`time[datetime="${createdAt}"]`).closest('tr');
+  }
+  const press = async (action, id) => chooseInRow(await rowOf(id), action);
 
   it('shows the schedule, the attempts and every problem', async () => {
     Object.assign(backups.view, {
@@ -118,8 +117,8 @@ describe('BackupsPanel', () => {
     const panel = show();
     await screen.findByText('The latest backup failed. The store is full.');
     expect(panel).toHaveTextContent('The directory is not shared.');
-    expect(panel).toHaveTextContent('1h (from the annotation)');
-    expect(panel).toHaveTextContent('2 backups, 4.5 KiB');
+    expect(panel).toHaveTextContent(/Every 1 h.*Set by the annotation/);
+    expect(panel).toHaveTextContent('2 verified backups are stored, 4.5 KiB');
     expect(panel).toHaveTextContent('2 attempts, 1 failed.');
     await user.click(screen.getByText('Show the attempts'));
     expect(
@@ -155,11 +154,10 @@ describe('BackupsPanel', () => {
     backups.view.items = [];
     show();
     await screen.findByText(/could not be loaded: The database is away/);
+    expect(screen.queryByText(/^No restore point is known/)).toBeNull();
     backups.failures = {};
     await user.click(screen.getByText('Try again'));
-    expect(
-      await screen.findByText('This app has no backups yet.'),
-    ).toBeVisible();
+    expect(await screen.findByText(/^No restore point is known/)).toBeVisible();
   });
 
   it('takes one backup at a time, and follows it to its end', async () => {
@@ -181,21 +179,21 @@ describe('BackupsPanel', () => {
     await screen.findByText(/uploaded: The file is not a Consul snapshot/);
     backups.failures = {};
     await user.upload(input, file);
-    expect(await rowOf('file')).toHaveTextContent('Uploaded');
+    await screen.findByText('Uploaded');
     expect(backups.uploadTypes).toEqual(['application/octet-stream']);
   });
 
   it('downloads a backup', async () => {
     show();
-    await press('Download', 'old');
+    await press(/^Download.*unencrypted/, 'old');
     await screen.findByText('The snapshot is downloaded.');
     expect(backups.requests).toContain('/old/download');
     expect(saveFile).toHaveBeenCalledWith('consul-old.snap', expect.anything());
   });
 
-  it('shows a rehearsal apart from the verification', async () => {
+  it('shows a rehearsal in the row of its backup', async () => {
     show();
-    expect(await rowOf('old')).toHaveTextContent('VerifiedNot tested');
+    expect(await rowOf('old')).not.toHaveTextContent('Passed');
     await press('Test', 'old');
     await screen.findByText('Running');
     const note = 'The pod waits for a node.';
@@ -206,7 +204,7 @@ describe('BackupsPanel', () => {
       error: 'Two tokens are missing.',
     });
     await screen.findByText('The restore test failed: Two tokens are missing.');
-    expect(await rowOf('old')).toHaveTextContent('VerifiedFailed');
+    expect(await rowOf('old')).toHaveTextContent('Failed Two tokens');
   });
 
   it('does not call a refused rehearsal failed', async () => {
@@ -241,10 +239,10 @@ describe('BackupsPanel', () => {
       `Not available: Back up now, Download, Restore. ${why}`,
     );
     expect(
-      screen.queryByText(
-        /^(Back up now|Download|Restore(?! test).*|Compare.*)$/,
-      ),
+      screen.queryByText(/^(Back up now|Restore.*…|Compare.*)$/),
     ).toBeNull();
+    await user.click(screen.getAllByLabelText(/^More actions/)[0]);
+    expect(screen.getByRole('menu').textContent).toBe('Test');
   });
 
   it('compares without a selection for a user who may only download', async () => {

@@ -1,6 +1,7 @@
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { setNameOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { CopyBlock } from '../../components/Copy';
 import { Section } from '../../components/Section';
 import { useText } from '../../hooks/useText';
@@ -14,6 +15,9 @@ export function SnapshotCopy({ view }: { view: AppView }) {
   const copy = view.snapshots?.copy;
   if (!copy) return null;
   const { pod, snapshot, ordinal, state, expiresAt, command, problem } = copy;
+  const takenAt = view.snapshots?.items
+    .filter(it => setNameOf(it) === snapshot && it.ordinal === ordinal)
+    .at(-1)?.takenAt;
   return (
     <Section title={t('volumes.copy.title')}>
       <Typography
@@ -24,7 +28,7 @@ export function SnapshotCopy({ view }: { view: AppView }) {
         {t('volumes.copy.source', {
           pod,
           replica: `${view.ref.name}-${ordinal}`,
-          snapshot: visibleText(snapshot),
+          snapshot: takenAt ? formatTime(takenAt) : visibleText(snapshot),
         })}{' '}
         {state !== 'provisioned' && `${t(`volumes.copy.${state}`)} `}
         {state !== 'deleting' &&
