@@ -15,7 +15,7 @@ import { TestState } from './TestState';
 
 const IN_MENU = ['compare', 'download', 'rehearse'] as const;
 
-function Rehearsed({ state, restoreMs, error, note }: Rehearsal) {
+function Rehearsed({ state, code, restoreMs, error, note }: Rehearsal) {
   const shared = useBackupStyles();
   const t = useText();
   const took =
@@ -25,7 +25,7 @@ function Rehearsed({ state, restoreMs, error, note }: Rehearsal) {
     });
   return (
     <>
-      <TestState result={state} />{' '}
+      <TestState result={code && code !== 'Damaged' ? 'not-tested' : state} />{' '}
       <span className={shared.note}>
         {visibleSentence(error ?? note ?? '') || took}
       </span>
