@@ -58,7 +58,7 @@ export const fleetMessages = {
     storage: 'Storage',
     entity: 'Entity',
     owner: 'Owner',
-    usage: 'Fullest PVC',
+    usage: 'Fullest disk',
     changed: 'Changed',
     protection: 'Protection',
     test: 'Restore test',
@@ -109,6 +109,8 @@ export const fleetMessages = {
   notChanged: '–',
   noEntity: 'no entity',
   claimLine: 'Copy the annotation that links an entity to {{app}}',
+  showLink: 'Link an entity',
+  hideLink: 'Hide how to link an entity',
   claimHint:
     'No entity is linked to this app. Add this annotation to an entity:',
   ownersHint:

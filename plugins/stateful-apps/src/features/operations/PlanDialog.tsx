@@ -36,6 +36,7 @@ import { ImageForm, SettingsForm, SnapshotForm } from './ChangeForms';
 import { Consent, PlanActions } from './Consent';
 import { HostsForm } from './HostsForm';
 import { repairName } from './model/repairName';
+import { withFieldLabels } from './model/settings';
 import { PlanDetails } from './PlanDetails';
 import { RestorePreview } from './restore/RestorePreview';
 import { SizeForm } from './SizeForm';
@@ -237,7 +238,10 @@ export function PlanDialog(props: {
   const displayed = useDisplayedPlan(request, answer.value);
   const approval = useApproval(view, request, displayed, props.onApproved);
   const { plan } = displayed;
-  const current = useCurrentSettings(view, plan);
+  const current = useCurrentSettings(
+    view,
+    'settings' in request ? plan : undefined,
+  );
   const isUnedited =
     'settings' in request
       ? // Without edits, there is a plan only if a paused rollout can be finished.
@@ -297,7 +301,7 @@ export function PlanDialog(props: {
               <Alert severity="info">{t('repair.settings.prompt')}</Alert>
             ) : (
               <PlanDetails
-                plan={shown}
+                plan={current ? withFieldLabels(shown, t) : shown}
                 off={off}
                 isHarmless={approval.asks === 'none'}
                 isOutage={'replicas' in request && request.replicas === 0}
