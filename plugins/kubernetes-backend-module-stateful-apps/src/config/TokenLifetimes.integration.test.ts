@@ -39,9 +39,9 @@ describe('TokenLifetimes', () => {
 
     for (days of [5, 7, 7.5, 19.9, 20]) await lifetimes.of(cluster, settings);
     expect(logger.warn.mock.calls.flat()).toEqual([
-      expect.stringContaining('the repair setting expires on 1970-01-21'),
-      expect.stringContaining('expires on'),
-      expect.stringContaining('expired on'),
+      expect.stringContaining('the repair setting expires at 1970-01-21'),
+      expect.stringContaining('expires at'),
+      expect.stringContaining('expired at'),
     ]);
     expect(logger.warn.mock.calls.join()).not.toContain('canary');
   });

@@ -23,14 +23,13 @@ export function describeExpiry(
   now: number,
 ): { state: 'valid' | 'expiring' | 'expired'; text: string } {
   const end = Date.parse(expiresAt);
-  const when = `${expiresAt.slice(0, 16).replace('T', ' at ')} UTC`;
-  if (end <= now) return { state: 'expired', text: `expired on ${when}` };
+  if (end <= now) return { state: 'expired', text: `expired at ${expiresAt}` };
   const overdueMs =
     isFile && issuedAt
       ? (end - Date.parse(issuedAt)) * OVERDUE_SHARE
       : Infinity;
   return {
     state: end - now < Math.min(WARNING_MS, overdueMs) ? 'expiring' : 'valid',
-    text: `expires on ${when}${isFile ? ', unless its file is renewed' : ''}`,
+    text: `expires at ${expiresAt}${isFile ? ', unless its file is renewed' : ''}`,
   };
 }

@@ -169,7 +169,7 @@ it('announces a certificate in its last 30 days, and its renewal', () => {
     undefined,
     undefined,
   ]);
-  expect(at(29)).toMatch(/expires on 2027-01-15$/);
+  expect(at(29)).toMatch(/expires at 2027-01-15T[\d:.]+Z$/);
   expect(at(365, 'told')).toMatch(/is renewed$/);
 });
 

@@ -163,7 +163,7 @@ export const certificateAlert: AlertRule = ({ view, now }, told) => {
     delayMs: 0,
     notice: {
       ...(set.isCreated && { repair: 'renew-certificate' }),
-      title: `${subject} expires on ${expiresAt.slice(0, 10)}`,
+      title: `${subject} expires at ${expiresAt}`,
       description: `A Consul server's TLS certificate expires at ${expiresAt}. After that, a restarted server cannot rejoin. ${
         set.isCreated
           ? "Use Renew the certificate on the app's tab."

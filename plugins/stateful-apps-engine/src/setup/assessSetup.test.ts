@@ -284,7 +284,7 @@ describe('assessSetup', () => {
       const check = assess({ credential: { lifetime } })['repair-credential'];
       expect(check.status).toBe(status);
       expect(check.message).toContain(
-        `expires on ${lifetime.expiresAt.slice(0, 10)}`,
+        `expires at ${lifetime.expiresAt.slice(0, 10)}`,
       );
     });
 
@@ -345,7 +345,7 @@ describe('assessSetup', () => {
         'tokens',
         tokens(read, { ...repair, expiresAt: '2026-11-23T00:00:00Z' }),
         'warning',
-        /expires on/,
+        /expires at/,
       ],
       [
         'tokens',

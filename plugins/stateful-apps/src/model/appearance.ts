@@ -4,7 +4,6 @@ import {
   HealthState,
   Survival,
 } from '@stateful-apps/backstage-plugin-common';
-import { isDataAtRisk } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 
 const TONES: Record<HealthState, Tone> = {
@@ -83,33 +82,4 @@ export function lastKnown(
   t: Translate,
 ): { word: string; tone: Tone } {
   return { word: t('state.lastKnown', { state: word }), tone: 'unknown' };
-}
-
-/**
- * Where an app's data is kept. Its loss is no cause for a warning if other nodes
- * or a current copy have the data, or if nobody asked to survive that loss.
- */
-export function storageAppearance(
-  summary: AppSummary,
-  t: Translate,
-): { text: string; tone: Tone } {
-  const { storage, copies, protection } = summary;
-  if (copies && ['survives-pod', 'dies-with-node'].includes(storage))
-    return {
-      text: t('fleet.storage.copies', { copies: String(copies) }),
-      tone: 'quiet',
-    };
-  const text = survivalText(storage, t);
-  if (!isDataAtRisk(summary)) return { text, tone: 'quiet' };
-  // Only in these states do the copies hold all data.
-  const { state, survives } = protection ?? {};
-  const isCopied = state === 'protected' || state === 'local';
-  if (storage === 'unknown')
-    return { text, tone: state === 'protected' ? 'quiet' : 'unknown' };
-  const loss = storage === 'dies-with-node' ? 'node' : 'pvc';
-  if (isCopied && survives?.[loss] === 'yes') {
-    const place = loss === 'node' ? 'onNode' : 'inPod';
-    return { text: t(`fleet.storage.${place}`), tone: 'quiet' };
-  }
-  return { text, tone: state === 'protected' ? 'quiet' : 'warn' };
 }

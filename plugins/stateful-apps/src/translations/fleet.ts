@@ -44,6 +44,11 @@ export const fleetMessages = {
   },
   storage: {
     copies: '{{copies}} copies',
+    lostWith: {
+      'dies-with-node': 'lost with its node',
+      'dies-with-pod': 'lost with its pod',
+      'dies-with-container': 'lost on a restart',
+    },
     onNode: 'on its node, and saved',
     inPod: 'in its pod, and saved',
   },

@@ -28,8 +28,9 @@ paths:
         - name: search
           in: query
           allowReserved: true
-          description: Text to find in the name, namespace, cluster or status message, or
-            the name of a pod, PVC or PersistentVolume. Case-insensitive.
+          description: Text to find in the name, namespace, cluster or status message, the
+            name of a pod, PVC or PersistentVolume, or a protection state.
+            Case-insensitive.
           schema:
             type: string
             maxLength: 100
@@ -1342,8 +1343,8 @@ paths:
       operationId: AcceptRestoreTest
       summary: Accepts that the data which a failed test misses is gone
       description: For users only, and not through another plugin. Requires
-        stateful-apps.backup.restore. Later tests no longer compare with the
-        earlier data.
+        stateful-apps.backup.restore and enabled repairs. Later tests no longer
+        compare with the earlier data.
       responses:
         "200":
           description: The test
@@ -1365,8 +1366,8 @@ paths:
     get:
       operationId: ListRestoreTests
       summary: The restore tests of all apps, newest first
-      description: Covers the apps on which the caller has stateful-apps.app.read. A
-        page can be short or empty, so continue until nextCursor is absent.
+      description: Covers the apps on which the caller has stateful-apps.app.read.
+        Tests are kept for 400 days.
       parameters:
         - $ref: "#/components/parameters/testsSince"
         - $ref: "#/components/parameters/testsLimit"
@@ -7424,6 +7425,13 @@ components:
         error:
           description: Why it failed.
           type: string
+        code:
+          description: Set if it failed. Only `Damaged` is the backup's fault; with any
+            other code, the backup is not tested.
+          $ref: "#/components/schemas/RestoreTestCode"
+        isRetest:
+          description: Set if it follows a rehearsal that found damage, with a new backup.
+          type: boolean
       required:
         - id
         - backupId

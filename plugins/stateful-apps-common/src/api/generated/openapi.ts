@@ -1692,6 +1692,8 @@ export interface components {
             counts?: components["schemas"]["SnapshotCounts"];
             note?: string;
             error?: string;
+            code?: components["schemas"]["RestoreTestCode"];
+            isRetest?: boolean;
         };
         BackupDiff: {
             backupId: string;

@@ -132,15 +132,23 @@ export function Fleet() {
           items={data?.items ?? []}
           onChange={setFilters}
         />
-        <LiveAge state={state} />
-        <ExportMenu
-          filters={filters}
-          isIncomplete={
-            Boolean(shown?.problems?.length) ||
-            clusters.some(it => it.state !== 'live')
-          }
-        />
-        <CreateButton />
+        <Box
+          display="flex"
+          flexWrap="wrap"
+          alignItems="center"
+          gridGap={12}
+          ml="auto"
+        >
+          <LiveAge state={state} />
+          <ExportMenu
+            filters={filters}
+            isIncomplete={
+              Boolean(shown?.problems?.length) ||
+              clusters.some(it => it.state !== 'live')
+            }
+          />
+          <CreateButton />
+        </Box>
       </Box>
       <Box my={1.5} style={isOutdated ? OUTDATED : undefined}>
         <FleetStrip totals={totals} filters={filters} onChange={setFilters} />

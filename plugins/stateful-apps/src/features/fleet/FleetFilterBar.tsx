@@ -51,6 +51,7 @@ const useStyles = makeStyles(
     mine: { marginLeft: 0 },
     search: {
       flex: '1 1 180px',
+      maxWidth: 300,
       '& input': { fontSize: '0.875rem', padding: theme.spacing(1, 0) },
       backgroundColor: theme.palette.background.paper,
     },

@@ -18,12 +18,12 @@ import { columnLabel, FleetColumn, fleetRow } from './model';
 /** The status takes the rest of the width. A column's header has one label for each line of its cells. */
 const COLUMNS: ReadonlyArray<{ keys: FleetColumn[]; width?: number | string }> =
   [
-    { keys: ['name'], width: '15%' },
+    { keys: ['name'], width: '14%' },
     { keys: ['state'] },
-    { keys: ['replicas'], width: 76 },
-    { keys: ['usage', 'storage'], width: 172 },
-    { keys: ['protection'], width: '23%' },
-    { keys: ['test'], width: 126 },
+    { keys: ['replicas'], width: 72 },
+    { keys: ['usage', 'storage'], width: 160 },
+    { keys: ['protection'], width: '22%' },
+    { keys: ['test'], width: 116 },
     { keys: ['owner'], width: '8%' },
   ];
 
@@ -34,7 +34,7 @@ const useStyles = makeStyles(
     sort: {
       position: 'relative',
       minHeight: 24,
-      '& + &': { marginLeft: theme.spacing(2.5) },
+      '& + &': { marginLeft: theme.spacing(2) },
       '& svg': {
         position: 'absolute',
         left: '100%',

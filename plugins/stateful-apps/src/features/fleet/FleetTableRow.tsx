@@ -36,8 +36,6 @@ const useStyles = makeStyles(
         whiteSpace: 'nowrap',
         [NARROW]: { whiteSpace: 'normal' },
       },
-      // A line that is cut would hide its focused link or button.
-      '& > * > div:focus-within': { overflow: 'visible', whiteSpace: 'normal' },
     },
     main: { fontSize: '0.875rem', fontWeight: 600 },
     quiet: { fontWeight: 400, color: toneColor('quiet', theme) },

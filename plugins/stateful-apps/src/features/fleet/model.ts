@@ -7,7 +7,7 @@ import {
 import {
   appAppearance,
   Checked,
-  storageAppearance,
+  survivalText,
   Tone,
 } from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
@@ -52,6 +52,39 @@ export interface FleetRow {
   /** Since when an app that is not healthy has had its status. */
   since?: string;
   protection?: Protection;
+}
+
+/**
+ * Where an app's data is kept. Its loss is no cause for a warning if other nodes
+ * or a current copy have the data, or if nobody asked to survive that loss.
+ */
+function storageAppearance(
+  summary: AppSummary,
+  t: Translate,
+): { text: string; tone: Tone } {
+  const { storage, copies, protection } = summary;
+  if (copies && ['survives-pod', 'dies-with-node'].includes(storage))
+    return {
+      text: t('fleet.storage.copies', { copies: String(copies) }),
+      tone: 'quiet',
+    };
+  const text = survivalText(storage, t);
+  if (storage === 'survives-pod' || storage === 'not-data')
+    return { text, tone: 'quiet' };
+  // Only in these states do the copies hold all data.
+  const { state, survives } = protection ?? {};
+  const isCopied = state === 'protected' || state === 'local';
+  if (storage === 'unknown')
+    return { text, tone: state === 'protected' ? 'quiet' : 'unknown' };
+  const loss = storage === 'dies-with-node' ? 'node' : 'pvc';
+  if (isCopied && survives?.[loss] === 'yes') {
+    const place = loss === 'node' ? 'onNode' : 'inPod';
+    return { text: t(`fleet.storage.${place}`), tone: 'quiet' };
+  }
+  return {
+    text: t(`fleet.storage.lostWith.${storage}`),
+    tone: state === 'protected' ? 'quiet' : 'warn',
+  };
 }
 
 /** The row of an app. */

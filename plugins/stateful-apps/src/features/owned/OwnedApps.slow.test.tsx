@@ -135,7 +135,7 @@ it("is a widget of the home page, with the user's apps", async () => {
   expect(screen.getByText('My stateful apps')).toBeInTheDocument();
   expect(screen.getByText(/No failure found in 1 app/)).toBeInTheDocument();
   expect(
-    screen.getByRole('link', { name: '1 app is not protected.' }),
+    screen.getByRole('link', { name: '1 app is not protected' }),
   ).toHaveAttribute(
     'href',
     '/stateful-apps?mine=true&protection=failing,unprotected,local,unknown',

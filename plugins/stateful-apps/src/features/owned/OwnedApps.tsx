@@ -139,7 +139,8 @@ function OwnedAppList({ owner }: { owner?: string }) {
               underline="always"
             >
               {t('owned.lacking', { count: lacking })}
-            </Link>{' '}
+            </Link>
+            {' · '}
           </>
         )}
         {mayLackAccess && t('owned.onlyReadable')}{' '}

@@ -77,12 +77,11 @@ function certificateFact(
   t: Translate,
 ): Fact {
   const leftMs = Date.parse(expiresAt) - Date.parse(asOf);
-  const time = `${expiresAt.slice(0, 16).replace('T', ' ')} UTC`;
   return createFact(
     'certificate',
     leftMs > 0
-      ? t('board.set.certificateExpires', { time })
-      : t('board.set.certificateExpired', { time }),
+      ? t('board.set.certificateExpires', { time: expiresAt })
+      : t('board.set.certificateExpired', { time: expiresAt }),
     { object: `Consul/${ref.name}`, field: 'TLS certificate, notAfter' },
     leftMs > RENEWAL_MS ? {} : { tone: 'warn' },
   );
