@@ -45,9 +45,9 @@ export const fleetMessages = {
   storage: {
     copies: '{{copies}} copies',
     lostWith: {
-      'dies-with-node': 'lost with its node',
-      'dies-with-pod': 'lost with its pod',
-      'dies-with-container': 'lost on a restart',
+      'dies-with-node': 'lost if node is lost',
+      'dies-with-pod': 'lost if pod is lost',
+      'dies-with-container': 'lost on any restart',
     },
     onNode: 'on its node, and saved',
     inPod: 'in its pod, and saved',

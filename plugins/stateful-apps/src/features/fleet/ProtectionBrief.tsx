@@ -17,12 +17,16 @@ const useStyles = makeStyles(
   {
     word: { fontSize: '0.875rem', fontWeight: 600 },
     icon: { fontSize: '1rem', marginRight: 4, verticalAlign: 'text-bottom' },
+    // The button wraps if it must, because an ellipsis would hide all of it.
     head: {
-      '& > div': { display: 'inline', marginLeft: 6 },
+      display: 'flex',
+      flexWrap: 'wrap',
+      columnGap: 4,
       '& button': {
-        padding: '0 5px',
+        display: 'flex',
+        margin: 0,
+        padding: '0 2px',
         lineHeight: '20px',
-        verticalAlign: 'top',
       },
     },
   },
