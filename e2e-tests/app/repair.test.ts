@@ -41,12 +41,17 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     );
     await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
     await expect(board.table).toBeInViewport({ ratio: 1 });
+    const review = page.getByRole('button', { name: /^Review the repair/ });
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await expect(review).toBeInViewport({ ratio: 1 });
+    await expect(board.row('Volumes')).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize({ width: 1440, height: 900 });
     await board.reason('QuorumLost').click();
     await expect(dialog.getByRole('heading', { level: 3 })).toHaveText(
       'QuorumLost',
     );
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: /^Review the repair/ }).click();
+    await review.click();
     await expect(dialog.getByRole('alert')).toContainText(
       'You can approve in',
       NOTICED,

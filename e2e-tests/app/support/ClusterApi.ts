@@ -52,6 +52,19 @@ export class ClusterApi {
     );
   }
 
+  /** Deletes a replica's PVC and its pod, so that the replica starts on an empty volume. */
+  async loseVolume(
+    namespace: string,
+    claim: string,
+    pod: string,
+  ): Promise<void> {
+    await this.request(
+      'DELETE',
+      `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${claim}`,
+    );
+    await this.deletePod(namespace, pod);
+  }
+
   /** Creates a StatefulSet whose two pods only sleep, so that the plugin cannot query it. */
   async createSleepers(namespace: string, name: string): Promise<void> {
     const labels = { app: name };

@@ -51,11 +51,13 @@ export const statefulAppsEntityContent = EntityContentBlueprint.make({
     routeRef: entityContentRouteRef,
     filter: mayHaveApps,
     loader: () =>
-      import('./features/entity/EntityStateful').then(module => (
-        <ScopedStyles>
-          <module.EntityStateful />
-        </ScopedStyles>
-      )),
+      import('./features/entity/StatefulCard')
+        .then(module => module.loadTab())
+        .then(Tab => (
+          <ScopedStyles>
+            <Tab />
+          </ScopedStyles>
+        )),
   },
 });
 

@@ -92,8 +92,8 @@ describe('recognizing an image', () => {
           });
           expect(unknown).toBeDefined();
           // A snapshot of etcd is not offered, so only the reported PVCs are compared.
-          expect(known?.split(' VolumeSnapshot')[0]).toBe(
-            unknown.split(' VolumeSnapshot')[0],
+          expect(known?.split(' A snapshot')[0]).toBe(
+            unknown.split(' A snapshot')[0],
           );
         },
       ),

@@ -51,8 +51,8 @@ export const EntityStatefulContent = statefulAppsPlugin.provide(
   createRoutableExtension({
     name: 'EntityStatefulContent',
     component: () =>
-      import('../features/entity/EntityStateful').then(
-        module => module.EntityStateful,
+      import('../features/entity/StatefulCard').then(module =>
+        module.loadTab(),
       ),
     mountPoint: entityContentRouteRef,
   }),

@@ -21,13 +21,12 @@ export const protectionMessages = {
   basis: { stated: 'stated', assumed: 'assumed' },
   statedBy: 'stated by {{name}}',
   basisHelp: {
-    stated:
-      'Stated: an annotation or a setting says where the copies are. Nothing has checked that.',
+    stated: 'Stated: an annotation or a setting says where the copies are.',
     assumed: 'Assumed: the plugin does not know this storage.',
   },
   schedule: {
     title: 'Schedule',
-    none: 'No schedule',
+    none: 'No schedule is known to save the data.',
     interval: 'Every {{interval}}',
     daily: 'Every day at {{time}} UTC',
     weekly: 'Every {{day}} at {{time}} UTC',
@@ -42,14 +41,15 @@ export const protectionMessages = {
   losses: {
     title: 'Losses that no copy survives',
     none: 'None.',
-    noCopy: 'No current copy is known.',
+    duringLoss: 'Not assessed while data may be missing.',
+    noCopy: 'Possibly all: no current copy is known.',
     pvc: 'store the copies apart from their volume.',
     node: 'add a backup outside the node.',
     namespace:
       'retain the snapshots (deletionPolicy: Retain), or add a backup elsewhere.',
     cluster: 'add a backup outside the cluster.',
     unknown: 'unknown. Check that all data has a copy, and state where it is.',
-    manual: 'How to fix',
+    manual: 'Manual',
     show: 'Show each answer',
     hide: 'Hide the answers',
     table: 'Does a copy survive the loss of the…',

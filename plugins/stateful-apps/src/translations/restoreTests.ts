@@ -11,7 +11,6 @@ export const restoreTestsMessages = {
   },
   copyAge: 'the copy was {{age}} old',
   usable: 'usable after {{age}}',
-  noDatabase: 'no database opened them',
   running: 'A test is running for',
   unscheduled: 'No schedule',
   start: 'Test now',

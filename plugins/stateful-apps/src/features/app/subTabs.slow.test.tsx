@@ -134,7 +134,9 @@ describe('the fleet page', () => {
     );
     const asked = () => Object.fromEntries(backend.listsAsked.at(-1));
     const header = await screen.findByRole('button', { name: 'Protection' });
-    expect(screen.getByTitle('No schedule.')).toHaveTextContent('Unprotected');
+    expect(screen.getByTitle('No schedule.').closest('td')).toHaveTextContent(
+      'Unprotected',
+    );
     expect(
       screen.getByRole('button', { name: /^Set a schedule/ }),
     ).toBeVisible();

@@ -151,3 +151,10 @@ function CardBody(props: { entity: Entity }) {
     </>
   );
 }
+
+/**
+ * Loads the tab from the card's chunk. Otherwise the bundler would repeat in the
+ * tab's chunk all that the two share, such as the plugin's text.
+ */
+export const loadTab = () =>
+  import('./EntityStateful').then(it => it.EntityStateful);

@@ -19,7 +19,13 @@ export const POINT_COLUMNS = [
 
 const useStyles = makeStyles(
   theme => ({
-    row: { '&&& > td': { verticalAlign: 'middle' } },
+    row: {
+      '&&& > td': { verticalAlign: 'middle' },
+      '& > :nth-child(3)': { minWidth: 160 },
+      '& > :nth-child(4)': { minWidth: 110 },
+      // The buttons start below their header.
+      '& > :last-child': { width: 1 },
+    },
     part: { backgroundColor: theme.palette.action.hover },
     toggle: {
       margin: theme.spacing(-0.5, -1),
@@ -32,6 +38,7 @@ const useStyles = makeStyles(
       gridTemplateColumns: 'max-content 28px',
       gap: theme.spacing(0.5),
       justifyContent: 'end',
+      whiteSpace: 'nowrap',
       margin: theme.spacing(-0.25, 0),
       '& > :only-child[aria-haspopup]': { gridColumn: 2 },
       [NARROW]: { justifyContent: 'start', margin: 0 },

@@ -1,24 +1,23 @@
-import { makeStyles } from '@material-ui/core/styles';
 import { Link } from '@backstage/core-components';
+import Box from '@material-ui/core/Box';
+import { makeStyles } from '@material-ui/core/styles';
 import {
   AppView,
   BackupsView,
   LOSS_KINDS,
   Protection,
-  ProtectionSchedule,
 } from '@stateful-apps/backstage-plugin-common';
-import { useContext, useState } from 'react';
+import { useState } from 'react';
 import { Section } from '../../components/Section';
 import { TextButton } from '../../components/TextButton';
-import { Time } from '../../components/Time';
 import { useToneStyles } from '../../components/useToneStyles';
-import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleSentence, visibleText } from '../../model/text';
 import { SetSchedule } from '../backups/SetSchedule';
 import { GuideLinks } from '../manual/GuideLinks';
 import { useManualLink } from '../manual/ReasonLink';
-import { otherFailures, placeReason } from './answerModel';
+import { basesOf, otherFailures, placeReason } from './answerModel';
+import { NextRun } from './NextRun';
 import { describeSchedule } from './scheduleModel';
 import { SurvivalTable } from './SurvivalTable';
 import { TestLine } from './TestLine';
@@ -49,23 +48,6 @@ const useStyles = makeStyles(
   }),
   { name: 'StatefulAppsProtectionSummary' },
 );
-
-function NextRun({ nextAt = '', isRunning }: ProtectionSchedule) {
-  const t = useText();
-  const ahead = useContext(ServerClock);
-  const isDue = useNow(now => Date.parse(nextAt) <= now + ahead);
-  if (!nextAt && !isRunning) return null;
-  return (
-    <div>
-      {t('protection.schedule.next')}{' '}
-      {isRunning || isDue ? (
-        t(`protection.schedule.${isRunning ? 'running' : 'due'}`)
-      ) : (
-        <Time instant={nextAt} />
-      )}
-    </div>
-  );
-}
 
 interface Props {
   view: AppView;
@@ -114,9 +96,10 @@ function Schedule({ view, protection, backups }: Props) {
 }
 
 /** Each loss that is not survived, with its fix. */
-function Losses({ survives }: Protection) {
+function Losses({ survives, code }: Protection) {
   const t = useText();
-  const linkTo = useManualLink();
+  if (!survives && (code === 'DataLost' || code === 'DataUnconfirmed'))
+    return <div>{t('protection.losses.duringLoss')}</div>;
   if (!survives) return <div>{t('protection.losses.noCopy')}</div>;
   const lost = LOSS_KINDS.filter(loss => survives[loss] !== 'yes');
   if (lost.length === 0) return <div>{t('protection.losses.none')}</div>;
@@ -128,12 +111,6 @@ function Losses({ survives }: Protection) {
           {t(`protection.losses.${survives[loss] === 'no' ? loss : 'unknown'}`)}
         </div>
       ))}
-      <Link
-        to={`${linkTo('snapshots')}#which-losses-a-copy-survives`}
-        style={{ marginRight: 16, fontSize: '0.8125rem' }}
-      >
-        {t('protection.losses.manual')}
-      </Link>
     </>
   );
 }
@@ -144,6 +121,8 @@ export function ProtectionSummary(props: Props) {
   const { test, volumes } = protection;
   const classes = useStyles();
   const t = useText();
+  const tones = useToneStyles();
+  const linkTo = useManualLink();
   const [opened, setOpened] = useState<'results' | 'answers'>();
   const toggle = (table: typeof opened, show: string, hide: string) => (
     <TextButton
@@ -170,12 +149,25 @@ export function ProtectionSummary(props: Props) {
         )}
         <Section title={t('protection.losses.title')}>
           <Losses {...protection} />
-          {volumes &&
-            toggle(
-              'answers',
-              t('protection.losses.show'),
-              t('protection.losses.hide'),
-            )}
+          {basesOf(protection).map(basis => (
+            <div key={basis} className={tones.quiet}>
+              {t(`protection.basisHelp.${basis}`)}
+            </div>
+          ))}
+          <Box display="flex" alignItems="baseline" gridGap={16}>
+            {volumes &&
+              toggle(
+                'answers',
+                t('protection.losses.show'),
+                t('protection.losses.hide'),
+              )}
+            <Link
+              to={`${linkTo('snapshots')}#which-losses-a-copy-survives`}
+              style={{ fontSize: '0.8125rem' }}
+            >
+              {t('protection.losses.manual')}
+            </Link>
+          </Box>
         </Section>
       </div>
       {opened === 'results' && test && (

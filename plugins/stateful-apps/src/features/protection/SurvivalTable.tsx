@@ -9,7 +9,6 @@ import { useBackupStyles } from '../../components/useBackupStyles';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { basesOf } from './answerModel';
 import { mergeAlike, nameSome } from './pointsModel';
 
 function Answer({ answer, basis, statedBy, source, takenAt }: SurvivingCopy) {
@@ -59,11 +58,6 @@ export function SurvivalTable({ protection }: { protection: Protection }) {
           }),
         )}
       />
-      {basesOf(protection).map(basis => (
-        <p key={basis} className={shared.note}>
-          {t(`protection.basisHelp.${basis}`)}
-        </p>
-      ))}
     </>
   );
 }

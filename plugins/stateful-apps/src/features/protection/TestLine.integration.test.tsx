@@ -78,7 +78,7 @@ it('shows a pass with its figures, and why a test does not start', async () => {
 });
 
 it.each([
-  ['readable', /Files readable.*no database opened them/],
+  ['readable', /Files readable.*Why\./],
   ['never', /Never tested.*Why\./],
   ['not-tested', /Not tested.*Why\./],
 ])('does not show %s as a pass', async (state, text) => {

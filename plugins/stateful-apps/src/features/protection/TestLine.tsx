@@ -15,12 +15,12 @@ import { Age } from '../../components/Age';
 import { Button } from '../../components/Button';
 import { Collapsible } from '../../components/Collapsible';
 import { TextButton } from '../../components/TextButton';
-import { Time } from '../../components/Time';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useAccess } from '../../hooks/useAccess';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
 import { GuideLinks } from '../manual/GuideLinks';
+import { NextRun } from './NextRun';
 import { describeSchedule } from './scheduleModel';
 import { testFigures } from './testModel';
 import { useStartTest } from './useStartTest';
@@ -69,10 +69,7 @@ export function TestLine(props: {
   const t = useText();
   const { isDenied } = useAccess(app);
   const { start, isStarting, alert } = useStartTest(app);
-  const figures = [
-    ...(state === 'readable' ? [t('restoreTests.noDatabase')] : []),
-    ...(last && state !== 'never' ? testFigures(last, t) : []),
-  ];
+  const figures = last && state !== 'never' ? testFigures(last, t) : [];
   return (
     <>
       <div>
@@ -85,11 +82,7 @@ export function TestLine(props: {
           {t('restoreTests.running')} <Age instant={running.startedAt} />.
         </div>
       ) : (
-        nextAt && (
-          <div>
-            {t('protection.schedule.next')} <Time instant={nextAt} />
-          </div>
-        )
+        <NextRun nextAt={nextAt} />
       )}
       <div className={tones.quiet}>
         {!props.said.includes(reason) && (

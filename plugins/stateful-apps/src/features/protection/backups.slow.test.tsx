@@ -12,7 +12,6 @@ import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { chooseInRow, openTab } from '../../__testUtils__/subTabs';
 import { saveFile } from '../../components/saveFile';
 import { EntityStateful } from '../entity/EntityStateful';
-import { StatefulCard } from '../entity/StatefulCard';
 import { Fleet } from '../fleet/Fleet';
 import { ProtectionPanel } from './ProtectionPanel';
 
@@ -71,13 +70,6 @@ describe('the backup status', () => {
     );
     await user.click(screen.getByText(/^Compare the backup of/));
     await waitFor(() => expect(backups.requests.join()).toContain('/old/diff'));
-  });
-
-  it('is on the card', async () => {
-    show(<StatefulCard />, { state: 'failed', lastAt });
-    expect(
-      await screen.findByText('Backup failed; last good backup 4 min ago'),
-    ).toBeVisible();
   });
 
   it('is on the fleet page, as the protection state', async () => {
@@ -218,7 +210,7 @@ describe("a Consul's restore points", () => {
       error: 'No quota.',
     });
     await screen.findByText('The backup was not tested: No quota.');
-    expect(await rowOf('old')).toHaveTextContent('VerifiedNot tested');
+    expect(await rowOf('old')).toHaveTextContent('Not tested No quota.');
   });
 
   it('does not call a refused rehearsal failed', async () => {

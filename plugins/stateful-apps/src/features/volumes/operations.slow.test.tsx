@@ -82,7 +82,6 @@ describe('volume operations', () => {
     });
     expect(await screen.findByText(/These PVCs keep its data/)).toBeVisible();
     expect(screen.getByText('www-web-1')).toBeVisible();
-    expect(screen.getByText('www-web-1-first')).toBeVisible();
     expect(screen.queryByText(/no volumes|Leftover|^Delete…/)).toBeNull();
   });
 

@@ -52,9 +52,8 @@ describe('an app with a member health provider', () => {
     ]);
   });
 
-  it('shows an unknown quorum as unknown in the strip and the fleet', () => {
+  it('shows an unknown quorum as unknown below the status and the fleet', () => {
     expect(quorumFact(view, t)).toMatchObject({
-      label: t('app.strip.quorum'),
       tone: 'unknown',
     });
     expect(fleetRow(summarizeApp(view), t)).toMatchObject({
