@@ -117,6 +117,24 @@ describe('the Volumes model', () => {
     ]);
   });
 
+  it.each([
+    ['protected', 'yes', 'plain'],
+    ['protected', 'no', 'warn'],
+    ['failing', 'yes', 'warn'],
+  ])(
+    'warns of a lost node only if no copy covers it: %s, %s',
+    (state, answer, tone) => {
+      const view = appView(1, { copies: undefined });
+      const [volume] = view.identities[0].volumes;
+      volume.survival = 'dies-with-node';
+      view.protection = {
+        state,
+        volumes: [{ name: volume.claim.name, node: { answer } }],
+      };
+      expect(volumeRows(view, t)[0].durability[0].tone).toBe(tone);
+    },
+  );
+
   it('lists data paths without a PVC, which have no retention policy', () => {
     const view = consulQuorumLost();
     expect(volumeRows(view, t).map(row => row.volume[0].text)).toEqual(

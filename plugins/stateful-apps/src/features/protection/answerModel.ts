@@ -9,7 +9,8 @@ import { Translate } from '../../translations/Translate';
 
 /**
  * The parts of the protection's reason for the top of the tab, and for its
- * sub-tab. An outage needs the room, and a protected app has nothing to fix.
+ * sub-tab. The top has the problem and its fix. In an outage, the status needs
+ * the room of the fix.
  */
 export function placeReason({ protection, verdict }: AppView): {
   above: string;
@@ -17,9 +18,10 @@ export function placeReason({ protection, verdict }: AppView): {
 } {
   const { state, reason = '' } = protection ?? {};
   if (state === 'protected') return { above: '', below: reason };
-  if (verdict.state !== 'needs-person') return { above: reason, below: '' };
-  const [above, below] = splitReason(reason);
-  return { above, below };
+  const [problem, rest] = splitReason(reason);
+  if (verdict.state === 'needs-person') return { above: problem, below: rest };
+  const [fix, below] = splitReason(rest);
+  return { above: `${problem} ${fix}`.trim(), below };
 }
 
 /** What any Yes rests on, if not on known storage. */

@@ -1,4 +1,5 @@
 import { t } from '../../__testUtils__/englishText';
+import { placeReason } from './answerModel';
 import { lastDays } from './daysModel';
 import { mergeAlike, restorePoints } from './pointsModel';
 import { describeSchedule } from './scheduleModel';
@@ -24,6 +25,21 @@ it.each([
 ])('says the schedule %j in words', (schedule, words) => {
   expect(describeSchedule(schedule, t)).toBe(words);
 });
+
+it.each([
+  ['failing', 'healthy', 'One. Two.', 'Three.'],
+  ['failing', 'needs-person', 'One.', 'Two. Three.'],
+  ['protected', 'healthy', '', 'One. Two. Three.'],
+])(
+  'shows each sentence of a %s reason once (%s)',
+  (state, status, above, below) => {
+    const protection = { state, reason: 'One. Two. Three.' };
+    expect(placeReason({ protection, verdict: { state: status } })).toEqual({
+      above,
+      below,
+    });
+  },
+);
 
 it('lists sets, backups and other tools together, newest first', () => {
   const copy = { answer: 'yes', source: 'CronJob dump', takenAt: on(6) };

@@ -51,7 +51,7 @@ function durability(
 /** A replica's volumes, each with its durability. */
 export function volumeFacts(
   identity: IdentityView,
-  view: Pick<AppView, 'kind' | 'usageUnknown' | 'copies'>,
+  view: Pick<AppView, 'kind' | 'usageUnknown' | 'copies' | 'protection'>,
   t: Translate,
   volumes = identity.volumes,
 ): Fact[] {
@@ -76,10 +76,16 @@ export function volumeFacts(
 
 /** The tone of a volume whose loss destroys no data of the app, so that nobody needs to act. */
 function harmlessTone(
-  { holdsData, survival, mountPath }: VolumeView,
+  { holdsData, survival, mountPath, claim }: VolumeView,
   { volumes }: IdentityView,
-  { kind, copies }: Pick<AppView, 'kind' | 'copies'>,
+  { kind, copies, protection }: Pick<AppView, 'kind' | 'copies' | 'protection'>,
 ): Tone | undefined {
+  const isSaved =
+    protection?.state === 'protected' &&
+    protection.volumes?.some(
+      it => it.name === claim?.name && it.node.answer === 'yes',
+    );
+  if (isSaved && survival === 'dies-with-node') return 'plain';
   // Other nodes have the data too.
   if (holdsData)
     return copies && survival === 'dies-with-node' ? 'plain' : undefined;
