@@ -25,7 +25,6 @@ export const appMessages = {
     severalLeaders: 'more than one leader',
     marks: '{{alive}} alive, {{unknown}} unknown, {{needed}} needed',
     onlyPods: 'Only pods and volumes were checked.',
-    copies: '{{copies}} copies',
     claim: 'PVC {{name}}: {{problem}}',
     full: 'full',
     filling: 'filling up',

@@ -43,8 +43,6 @@ export const backupsMessages = {
     summary_one: '{{count}} attempt, {{failed}} failed.',
     summary_other: '{{count}} attempts, {{failed}} failed.',
     gap: 'Longest time without a backup: {{age}}.',
-    legend: 'Bar height is the size; ✕ is a failure.',
-    now: 'now',
     show: 'Show the attempts',
     hide: 'Hide the attempts',
     started: 'Started',
