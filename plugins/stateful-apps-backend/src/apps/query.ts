@@ -1,4 +1,3 @@
-import { InputError } from '@backstage/errors';
 import {
   AppListView,
   AppSummary,
@@ -19,33 +18,10 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { matchesOwners, spellingsOf } from '../auth/matchesOwners';
-import { storedText } from '../lib/schemas';
+import { decodeCursor, encodeCursor } from '../lib/cursor';
 import { AppRecord } from '../status/AppStore';
 import { ClusterDirectory } from '../status/sources';
 import { ClusterFilter, ListAppsRequest } from './requests';
-
-/** Encodes the position after which the next page starts. */
-export function encodeCursor(position: readonly unknown[]): string {
-  return Buffer.from(JSON.stringify(position)).toString('base64url');
-}
-
-/**
- * Reverses `encodeCursor`.
- *
- * @throws InputError
- */
-export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
-  try {
-    const text = Buffer.from(cursor, 'base64url').toString('utf8');
-    const position: unknown[] = JSON.parse(text);
-    storedText.parse(position.join());
-    return schema.parse(position);
-  } catch {
-    throw new InputError(
-      'The cursor is not valid for this list. Request the first page again, without a cursor.',
-    );
-  }
-}
 
 function tally<T extends string>(keys: readonly T[], values: T[]) {
   const counts = Object.fromEntries(keys.map(key => [key, 0]));

@@ -17,7 +17,7 @@ export const restoreTestsMessages = {
   startCopy: 'Test',
   startFailed: 'The test could not be started: {{message}}',
   accept: {
-    show: 'The data is meant to be gone',
+    show: 'Accept the result',
     warning:
       'Accept only if the data was deleted on purpose. Later tests no longer compare with the earlier data.',
     now: 'Accept that the data is gone',

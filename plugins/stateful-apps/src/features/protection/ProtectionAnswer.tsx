@@ -101,14 +101,15 @@ export function ProtectionAnswer(props: {
       <div className={classes.text}>
         <div className={classes.top}>
           <span className={classNames(classes.word, tones[tone])}>{word}</span>
-          {test && (
+          {/* Another tool's copy has no test, and must not look tested. */}
+          {(test || (newestAt && state !== 'no-data')) && (
             <span className={classes.line}>
               <TestState
                 isLabeled
-                result={test.state}
+                result={test?.state ?? 'never'}
                 isOutdated={isOutdated}
               />
-              {test.state !== 'never' && test.testedAt && (
+              {test?.state !== 'never' && test?.testedAt && (
                 <Age ago instant={test.testedAt} />
               )}
             </span>

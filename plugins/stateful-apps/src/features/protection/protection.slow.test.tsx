@@ -39,7 +39,7 @@ async function show(protection: object | undefined, path = '/?tab=protection') {
 it('says at the top how much could be lost, and below how to survive more', async () => {
   const { answer, container } = await show(covered);
   expect(answer).toHaveTextContent(
-    /^ProtectedSaved 52 min ago\. You can lose up to 24 h.*Node: survived.*Namespace: not survived.*Cluster: unknown.*\(stated\)$/,
+    /^ProtectedRestore test: Never testedSaved 52 min ago\. You can lose up to 24 h.*Node: survived.*Namespace: not survived.*Cluster: unknown.*\(stated\)$/,
   );
   await screen.findByText('Every day at 03:00 UTC');
   expect(container).toHaveTextContent(
@@ -62,7 +62,7 @@ it('promises nothing while the protection fails', async () => {
     reason: 'It failed.',
   });
   expect(answer.textContent).toBe(
-    'Protection: FailingIt failed.Newest copy: 52 min ago',
+    'Protection: FailingRestore test: Never testedIt failed.Newest copy: 52 min ago',
   );
 });
 
