@@ -73,7 +73,7 @@ export function runName(
   t: Translate,
   snapshots?: readonly SnapshotView[],
 ): string {
-  if (request.repair === 'scale')
+  if ('replicas' in request)
     return t('repair.name.scaleTo', { count: request.replicas });
   const what = repairName(request, ref, t, snapshots);
   return plan.backup?.trigger === 'safety'
