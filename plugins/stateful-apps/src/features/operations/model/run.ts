@@ -124,7 +124,7 @@ export function splitUndo(
   const set = UNDO.exec(caveats.join(' '))?.[1];
   // The offer for all replicas follows those for each.
   const undo = offers
-    .filter(it => it.repair === 'restore-volumes' && it.snapshot === set)
+    .filter(it => 'snapshot' in it && it.snapshot === set)
     .at(-1);
   if (!undo) return { caveats };
   return { caveats: caveats.flatMap(it => it.replace(UNDO, '') || []), undo };
