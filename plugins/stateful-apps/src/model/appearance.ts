@@ -4,7 +4,6 @@ import {
   HealthState,
   Survival,
 } from '@stateful-apps/backstage-plugin-common';
-import { isDataAtRisk } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 
 const TONES: Record<HealthState, Tone> = {
@@ -83,22 +82,4 @@ export function lastKnown(
   t: Translate,
 ): { word: string; tone: Tone } {
   return { word: t('state.lastKnown', { state: word }), tone: 'unknown' };
-}
-
-/** Where an app's data is kept. The loss of a node is no cause for a warning if other nodes have a copy. */
-export function storageAppearance(
-  summary: AppSummary,
-  t: Translate,
-): { text: string; tone: Tone } {
-  const { storage, copies } = summary;
-  if (copies && ['survives-pod', 'dies-with-node'].includes(storage))
-    return {
-      text: t('app.strip.copies', { copies: String(copies) }),
-      tone: 'plain',
-    };
-  const tone = storage === 'unknown' ? 'unknown' : 'warn';
-  return {
-    text: survivalText(storage, t),
-    tone: isDataAtRisk(summary) ? tone : 'plain',
-  };
 }

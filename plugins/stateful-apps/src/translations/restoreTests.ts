@@ -11,11 +11,10 @@ export const restoreTestsMessages = {
   },
   copyAge: 'the copy was {{age}} old',
   usable: 'usable after {{age}}',
-  noDatabase: 'no database opened them',
-  next: 'The next test is due {{time}}.',
+  running: 'A test is running for',
+  unscheduled: 'No schedule',
   start: 'Test now',
   startCopy: 'Test',
-  startCopyLabel: 'Test a restore of {{name}}',
   startFailed: 'The test could not be started: {{message}}',
   accept: {
     show: 'Accept the result',
@@ -46,6 +45,5 @@ export const restoreTestsMessages = {
     empty: 'This test has no log.',
     failed: 'The log could not be loaded: {{message}}',
   },
-  export: 'Export restore tests',
-  exportHelp: 'The last year’s results of all apps that you can read, as CSV',
+  export: 'A year of restore tests of all apps, as CSV',
 } as const;

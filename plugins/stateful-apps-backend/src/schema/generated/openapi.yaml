@@ -2270,10 +2270,35 @@ components:
           description: How many of the healthy apps are filling up. Absent if none is.
           type: integer
           minimum: 1
+        protection:
+          description: Number of apps by protection state, with all filters applied except
+            `protection`. Absent if there are none.
+          type: object
+          properties:
+            failing:
+              $ref: "#/components/schemas/Count"
+            unprotected:
+              $ref: "#/components/schemas/Count"
+            local:
+              $ref: "#/components/schemas/Count"
+            unknown:
+              $ref: "#/components/schemas/Count"
+            protected:
+              $ref: "#/components/schemas/Count"
+            no-data:
+              $ref: "#/components/schemas/Count"
+          required:
+            - failing
+            - unprotected
+            - local
+            - unknown
+            - protected
+            - no-data
+          additionalProperties: false
         restoreTests:
           description: Number of apps with data by the state of their restore tests, with
-            the same filters as `counts`. An app without `protection.test`
-            counts as `never`. Absent if no app has data.
+            all filters applied except `restoreTest`. An app without
+            `protection.test` counts as `never`. Absent if no app has data.
           type: object
           properties:
             failed:

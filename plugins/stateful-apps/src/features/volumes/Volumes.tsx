@@ -11,8 +11,7 @@ import { Fact } from '../../model/Fact';
 import { OfferButtons } from '../operations/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 import { keptClaims, retentionFacts, VolumeRow, volumeRows } from './model';
-import { SnapshotCopy } from './SnapshotCopy';
-import { ReplacedVolumes, Snapshots } from './Snapshots';
+import { ReplacedVolumes } from './ReplacedVolumes';
 
 /** PVCs of ordinals that no longer exist. */
 function LeftoverClaims(props: { claims: ClaimView[] }) {
@@ -78,7 +77,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsVolumes' },
 );
 
-/** The app's PVCs with usage, policies and placement, followed by its snapshots and leftover PVCs. */
+/** The app's PVCs with usage, policies and placement, followed by its replaced and leftover PVCs. */
 export function Volumes({ view }: { view: AppView }) {
   const t = useText();
   const rows = volumeRows(view, t);
@@ -106,8 +105,6 @@ export function Volumes({ view }: { view: AppView }) {
           <Retention facts={retention} asOf={view.asOf} />
         )}
       </Section>
-      <SnapshotCopy view={view} />
-      <Snapshots view={view} />
       <ReplacedVolumes
         claims={view.leftoverClaims.filter(it => it.replacedIn)}
       />
