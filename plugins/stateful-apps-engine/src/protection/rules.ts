@@ -39,7 +39,7 @@ const dataLost: Finder = context =>
     ? {
         ...(!isScheduled(context) && { state: 'unprotected' }),
         reason:
-          'The app has lost data, which no later copy has. Restore the data, or accept the loss.',
+          'Copies taken since the loss lack the lost data. Restore an earlier one, or accept the loss.',
       }
     : undefined;
 

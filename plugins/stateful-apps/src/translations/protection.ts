@@ -40,7 +40,7 @@ export const protectionMessages = {
   },
   losses: {
     title: 'Losses that no copy survives',
-    none: 'None.',
+    none: 'None: a copy survives each loss.',
     duringLoss: 'Not assessed while data may be missing.',
     noCopy: 'Possibly all: no current copy is known.',
     pvc: 'store the copies apart from their volume.',

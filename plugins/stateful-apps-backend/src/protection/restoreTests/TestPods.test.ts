@@ -1,4 +1,5 @@
-import { TestedApp } from '@stateful-apps/engine/testUtils';
+import { planTest } from '@stateful-apps/engine/restoreTests';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { TestPods } from './TestPods';
 
 it.each([
@@ -8,8 +9,9 @@ it.each([
 ])(
   'creates the pod of a test once, if another backend %s during the dry run',
   async (_, change, expected) => {
-    const app = new TestedApp();
-    const { test } = app.plan();
+    const inputs = withSnapshots(loadFixture('web-two-identities'));
+    const options = { id: '0123456789ab', trigger: 'manual' } as const;
+    const { test } = planTest(inputs, {}, options) as any;
     let stored = test;
     let created = 0;
     const pods = new TestPods({
@@ -25,7 +27,7 @@ it.each([
         },
       },
     } as any);
-    await pods.advance(app.inputs, test, new AbortController().signal);
+    await pods.advance(inputs, test, new AbortController().signal);
     expect(created).toBe(expected);
   },
 );

@@ -85,7 +85,7 @@ it('keeps and names the last set of the healthy app', async () => {
   await rig.repeat(5, HOUR);
   expect(setsOf(app)).toHaveLength(3);
   expect(rig.protectionOf(app).reason).toContain(
-    `Set ${good} is the last one from before`,
+    `The set ${good} is the last one from before`,
   );
   app.isCrashing = false;
   await rig.repeat(2, HOUR);

@@ -2699,13 +2699,10 @@ components:
             Putting back replaced volumes does not count.
 
             - `rehearsal`: a Consul backup was restored in a scratch pod.
-
-            - `copy`: no longer reported.
           type: string
           enum:
             - restore
             - rehearsal
-            - copy
         triedAt:
           $ref: "#/components/schemas/Instant"
       required:

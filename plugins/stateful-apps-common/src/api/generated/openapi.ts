@@ -555,7 +555,7 @@ export interface components {
             tool?: string;
         };
         RestoreTrial: {
-            kind: "restore" | "rehearsal" | "copy";
+            kind: "restore" | "rehearsal";
             triedAt: components["schemas"]["Instant"];
         };
         RestoreTestStatus: {

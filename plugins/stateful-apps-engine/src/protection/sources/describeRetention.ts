@@ -36,7 +36,7 @@ export function describeRetention(context: AssessContext): string {
   return [
     healthy &&
       healthy !== sets[0] &&
-      `The newest set was taken while the app was not healthy. Set ${healthy[0].set} is the last one from before, and does not expire.`,
+      `The newest set was taken while the app was not healthy. The set ${healthy[0].set} is the last one from before, and does not expire.`,
     // One more set exists between its creation and the next deletion.
     size > maxSets + 1 &&
       `${size} scheduled sets exist, and the tiers of retention keep at most ${maxSets}. The others are of earlier volumes or another installation, or were not deleted.`,

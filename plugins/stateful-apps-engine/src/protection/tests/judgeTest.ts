@@ -106,7 +106,10 @@ export function judgeTest(
   test: StoredTest,
   finding: TestFinding,
 ): TestOutcome {
-  const engine = TEST_ENGINES[test.engine as keyof typeof TEST_ENGINES];
+  const known = TEST_ENGINES[test.engine as keyof typeof TEST_ENGINES];
+  // One engine serves MySQL and MariaDB, and one Redis and Valkey.
+  const { name = '' } = context.set.workload?.image ?? {};
+  const engine = known.apps.test(name) ? { ...known, name } : known;
   const baseline = baselineOf(context, test);
   if (finding.state === 'passed') {
     const { state, counts } = finding;

@@ -105,7 +105,7 @@ function remedyOf(
     ? `Restore that snapshot${set.replicas === 0 ? ' before you scale up' : ''}.`
     : withoutOwnSnapshot(context, losses);
   if (!mayBeCopied(context))
-    return `${restore} Accept the loss after your own restore, or if you do not need that data.`;
+    return `${restore} If you restore it by other means, or do not need it, accept the loss.`;
   const check =
     set.replicas === 0
       ? 'Check the data first, and snapshot the remaining PVCs before you scale up: the other replicas may have it, but can also copy an empty replica that starts first.'
