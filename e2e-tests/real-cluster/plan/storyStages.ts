@@ -21,6 +21,7 @@ import { policiesMet } from '../policies/policiesMet';
 import { appsProtected } from '../protection/appsProtected';
 import { dumpRestored } from '../protection/dump';
 import { appsRestored } from '../restores/appsRestored';
+import { restoresTested } from '../restoreTests/restoresTested';
 import { majorityEmptied } from '../quorums/majorityEmptied';
 import { natsQueried } from '../members/natsQueried';
 import { quorumsCompared } from '../quorums/quorumsCompared';
@@ -60,6 +61,7 @@ export const LONG_STORIES = [
   stories('dump', run => playAsOwner(run, [{ dump: dumpRestored }])),
   stories('velero', veleroRead),
   stories('restores', appsRestored),
+  stories('restore-tests', restoresTested),
   // These run last, because they cut the power of nodes.
   stories('clouds', cloudsImitated),
   stories('disasters', disastersSurvived),
