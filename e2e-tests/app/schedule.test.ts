@@ -88,7 +88,7 @@ test('an app gets a schedule, and its snapshot opens as a copy', async ({
 
   await test.step('the fleet shows the same state', async () => {
     await open('/stateful-apps?protection=protected&kind=web');
-    await expect(page.getByRole('cell', { name: /^Protected/ })).toHaveText(
+    await expect(page.getByRole('cell', { name: /Protected/ })).toHaveText(
       /^Protected\s*Saved .* ago$/,
     );
   });

@@ -49,7 +49,7 @@ export const protectionMessages = {
       'retain the snapshots (deletionPolicy: Retain), or add a backup elsewhere.',
     cluster: 'add a backup outside the cluster.',
     unknown: 'unknown. Check that all data has a copy, and state where it is.',
-    manual: 'Manual',
+    manual: 'Read more',
     show: 'Show each answer',
     hide: 'Hide the answers',
     table: 'Does a copy survive the loss of the…',
