@@ -46,6 +46,12 @@ describe('the pod', () => {
     const claims = { data: '/data', db: '/data/db', sql: '/var/lib/mysql' };
     expect(new TestedApp({ image, claims }).plan().test.engine).toBe(engine);
   });
+
+  it('of Patroni runs PostgreSQL, whatever its image', () => {
+    const app = new TestedApp({ ...POSTGRES, image: 'example/db' });
+    app.inputs.pods[0].patroni = { role: 'primary', state: 'running' };
+    expect(app.plan().test.engine).toBe('postgresql');
+  });
 });
 
 describe('an unattended test is skipped', () => {

@@ -158,7 +158,7 @@ export function dueTest(
     trigger,
     ordinal,
     copy: snapshot,
-    engine: engineOf(context.set),
+    engine: engineOf(context),
     state: 'not-tested',
     code: 'NotStarted',
     reason: plan,

@@ -49,8 +49,15 @@ function dataDirectory(
 }
 
 /** The engine that knows the app's files. */
-export function engineOf({ app, workload }: StatefulSetFacts): EngineId {
-  const names = [workload?.image?.name, app.provider?.id];
+export function engineOf({ set, inputs }: AssessContext): EngineId {
+  // Patroni publishes no image, so only its annotation on the pods identifies it.
+  const isPatroni =
+    inputs.pods.some(it => it.patroni) || inputs.replicationClock;
+  const names = [
+    set.workload?.image?.name,
+    set.app.provider?.id,
+    isPatroni && 'patroni',
+  ];
   const knows = (id: EngineId) =>
     names.some(name => name && TEST_ENGINES[id].apps.test(name));
   return (Object.keys(TEST_ENGINES) as EngineId[]).find(knows) ?? 'files';
@@ -91,8 +98,8 @@ export function testPod(
   const mounts = container.volumeMounts!;
   const directory = dataDirectory(set, mounts);
   // Without a shell, nothing can search for etcd's file.
-  const engine =
-    engineOf(set) === 'etcd' && !directory ? 'files' : engineOf(set);
+  const known = engineOf(context);
+  const engine = known === 'etcd' && !directory ? 'files' : known;
   const data = [
     ...new Set([directory ?? [], mounts.map(it => it.mountPath)].flat()),
   ];
