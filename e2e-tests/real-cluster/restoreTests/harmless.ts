@@ -79,8 +79,7 @@ export async function restoredDuringTest(app: OwnedApp): Promise<void> {
     const [{ copy }] = await testsOf(app);
     await write(app, 'later');
     const start = performance.now();
-    // `start` would retry a refusal.
-    const id = await app.approve({ repair: 'restore-volumes', snapshot: copy });
+    const id = await app.start({ repair: 'restore-volumes', snapshot: copy });
     const { state, why } = await app.reached(id);
     assert.equal(state, 'done', why);
     const took = secondsSince(start);
