@@ -15,7 +15,8 @@ import {
 } from './tested';
 
 /** A sparse file takes no space, but its test lasts long enough to be frozen. */
-const SPARSE_FILE = ['truncate', '-s', '8G', '/data/sparse'];
+const SPARSE_BYTES = 32 * 2 ** 30;
+const SPARSE_FILE = ['truncate', '-s', `${SPARSE_BYTES}`, '/data/sparse'];
 
 const secondsSince = (start: number) =>
   `${Math.round((performance.now() - start) / 1000)} s`;
@@ -69,7 +70,8 @@ function gaveWay(app: OwnedApp): Promise<void> {
 
 function passesLater(app: OwnedApp): Promise<void> {
   return app.step('a test passes, and nothing is left', async () => {
-    await ended(app, it => it.state === 'passed');
+    const { counts, reason } = await ended(app, it => it.state === 'passed');
+    assert((counts?.bytes ?? 0) > SPARSE_BYTES, reason);
     await assertNothingLeft(app);
   });
 }

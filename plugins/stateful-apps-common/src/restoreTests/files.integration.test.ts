@@ -23,6 +23,11 @@ box.describe('any other app', () => {
         'mkdir -m 0 lost+found',
         outcome('passed', { files: 0, bytes: 0 }),
       ],
+      [
+        'more than 4 GiB',
+        'truncate -s 4097M a',
+        outcome('passed', { files: 1, bytes: 4097 * 2 ** 20 }),
+      ],
       ['an unreadable directory', 'mkdir -m 0 a', outcome('NoAccess')],
       ['an unreadable file', 'echo >a; chmod 0 a', outcome('NoAccess')],
     ])('on %s', async (_, change, expected) => {

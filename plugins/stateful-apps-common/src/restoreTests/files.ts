@@ -3,7 +3,7 @@ import { TestEngine } from './TestEngine';
 
 const SCRIPT = `
 damage='Bad message'
-for name in find wc; do program "$name"; done
+for name in find stat; do program "$name"; done
 
 # A path inside another one would be counted twice.
 is_inside() {
@@ -21,12 +21,12 @@ for root; do
   is_inside "$root" "$@" && continue
   case $seen in *"<\${root%/}>"*) continue ;; esac
   seen="$seen<\${root%/}>"
+  each_file cat >/dev/null || refused $?
   each_file sh -c 'echo $#' sh >"$out" || refused 1
   while read -r count; do files=$((files + count)); done <"$out"
-  count=$({ each_file cat; echo $? >"$out"; } | wc -c)
-  read -r status <"$out"
-  [ "$status" = 0 ] || refused "$status"
-  bytes=$((bytes + count))
+  # BusyBox's wc counts only up to 4 GiB.
+  each_file sh -c 'sum=0; for size in $(stat -c %s "$@"); do sum=$((sum + size)); done; echo $sum' sh >"$out" || refused 1
+  while read -r sum; do bytes=$((bytes + sum)); done <"$out"
 done
 finish Passed "files=$files bytes=$bytes"
 `;

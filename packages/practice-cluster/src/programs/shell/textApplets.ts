@@ -79,6 +79,14 @@ export const textApplets: Readonly<Record<string, Applet>> = {
     );
     return `${shown.map(([, count]) => count).join(' ')}\n`;
   },
+  /** Only `stat -c %s FILE...`. */
+  stat(context, words) {
+    const { letters, operands } = readLetters(words, 'c');
+    if (letters.get('c') !== '%s') return { code: 1, output: '' };
+    return joined(
+      readInputs(context, operands).map(({ bytes }) => `${bytes.length}`),
+    );
+  },
   head(context, words) {
     const { letters, operands } = readLetters(words, 'nc');
     const length = letters.get('c');
