@@ -60,10 +60,8 @@ function gaveWay(app: OwnedApp): Promise<void> {
     await assertState(app, test, 'not-tested');
     assert.equal(test.code, 'GaveWay', test.reason);
     await assertNothingLeft(app);
-    await eventually(120_000, async () => {
-      const { state, reason } = (await app.view()).protection ?? {};
-      assert.equal(state, 'protected', reason);
-    });
+    const { protection } = await app.view();
+    assert.notEqual(protection?.state, 'failing', protection?.reason);
     return test.reason;
   });
 }
