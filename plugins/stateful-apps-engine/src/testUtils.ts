@@ -11,4 +11,3 @@ export * from './__testUtils__/underSource';
 export { assessApp } from './status/assessApp';
 export { createContext } from './status/createContext';
 export { fittingNodes } from './status/placement/scheduler';
-export { TestedApp } from './restoreTests/__testUtils__/TestedApp';

@@ -1,5 +1,11 @@
-import { TestedApp } from '@stateful-apps/engine/testUtils';
 import { TestPods } from './TestPods';
+
+jest.mock('@stateful-apps/engine/restoreTests', () => ({
+  planTest: () => ({
+    manifest: { metadata: { name: 'db-restore-test' } },
+    whyOverQuota: () => undefined,
+  }),
+}));
 
 it.each([
   ['has not started it', {}, 1],
@@ -8,8 +14,10 @@ it.each([
 ])(
   'creates the pod of a test once, if another backend %s during the dry run',
   async (_, change, expected) => {
-    const app = new TestedApp();
-    const { test } = app.plan();
+    const inputs: any = {
+      ref: { cluster: 'one', namespace: 'shop', name: 'db' },
+    };
+    const test: any = { id: '0123456789ab', state: 'running' };
     let stored = test;
     let created = 0;
     const pods = new TestPods({
@@ -25,7 +33,7 @@ it.each([
         },
       },
     } as any);
-    await pods.advance(app.inputs, test, new AbortController().signal);
+    await pods.advance(inputs, test, new AbortController().signal);
     expect(created).toBe(expected);
   },
 );
