@@ -1,11 +1,6 @@
+import { planTest } from '@stateful-apps/engine/restoreTests';
+import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { TestPods } from './TestPods';
-
-jest.mock('@stateful-apps/engine/restoreTests', () => ({
-  planTest: () => ({
-    manifest: { metadata: { name: 'db-restore-test' } },
-    whyOverQuota: () => undefined,
-  }),
-}));
 
 it.each([
   ['has not started it', {}, 1],
@@ -14,10 +9,9 @@ it.each([
 ])(
   'creates the pod of a test once, if another backend %s during the dry run',
   async (_, change, expected) => {
-    const inputs: any = {
-      ref: { cluster: 'one', namespace: 'shop', name: 'db' },
-    };
-    const test: any = { id: '0123456789ab', state: 'running' };
+    const inputs = withSnapshots(loadFixture('web-two-identities'));
+    const options = { id: '0123456789ab', trigger: 'manual' } as const;
+    const { test } = planTest(inputs, {}, options) as any;
     let stored = test;
     let created = 0;
     const pods = new TestPods({
