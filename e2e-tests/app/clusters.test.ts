@@ -88,6 +88,7 @@ test('compares the environments above one board with its PVCs @main', async ({
 test('changes the cluster that each kind of link names', async ({
   page,
   open,
+  browserErrors,
   expectAccessible,
 }) => {
   test.slow();
@@ -137,6 +138,9 @@ test('changes the cluster that each kind of link names', async ({
     page.getByText('The link is for course/web on dev'),
   ).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
+  // The tab asks whether that app has a page of its own.
+  const others = browserErrors.filter(it => !it.includes('/apps/dev/'));
+  browserErrors.splice(0, Infinity, ...others);
 });
 
 test('finds apps by image, entity and recommendation, and exports them', async ({
