@@ -119,8 +119,7 @@ export class StatefulAppsClient implements StatefulAppsApi {
     page: TimelinePage,
     options?: RequestOptions,
   ): Promise<TimelineView> {
-    const query = withoutEmpty(page);
-    const request = { path: ref, query };
+    const request = { path: ref, query: withoutEmpty(page) };
     return this.#json(`GET ${APP_PATH}/timeline`, request, options);
   }
 
