@@ -56,7 +56,7 @@ export function toNotification(
     },
     payload: {
       title: withUtcTimes(title).slice(0, MAX_TITLE),
-      description: withUtcTimes(description),
+      description: description && withUtcTimes(description),
       severity,
       link,
       topic,
