@@ -97,7 +97,8 @@ describe('an app whose status worsens', () => {
     expect(recipients.entityRef).toEqual(['component:default/web']);
     expect(payload).toMatchObject({
       title: 'course/web on one requires action',
-      link: '/catalog/default/component/web/stateful?app=one%2Fcourse%2Fweb',
+      // The catalog has no such entity.
+      link: '/stateful-apps/one/course/web',
     });
     const { topic, eventPayload } = published.at(-1);
     expect(topic).toBe(VERDICT_TOPIC);
