@@ -55,7 +55,7 @@ describe('copy-snapshot', () => {
     expect(refusal(plan(unready))).toContain('not ready');
     expect(refusal(plan(withCopy(web())))).toContain('Delete the copy first');
     const consul = withSnapshots(loadFixture('consul-persistent-healthy'));
-    expect(refusal(plan(consul))).toContain('rehearse');
+    expect(refusal(plan(consul))).toContain('its backups');
   });
 
   it("needs consent for an earlier app's snapshot", () => {
