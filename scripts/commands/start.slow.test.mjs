@@ -88,15 +88,32 @@ test(
 test('npm start has Protected apps', PATIENCE, async ({ signal }) => {
   const ask = await signIn(started.backendUrl, signal);
   let items = [];
-  while (items.length < 2) {
+  while (items.length < 3) {
     await sleep(250, undefined, { signal });
     ({ items } = await ask('/apps?protection=protected'));
   }
   assert.deepEqual(items.map(({ id }) => id).sort(), [
     'practice/archive/wiki',
     'practice/course/consul-persistent',
+    'practice/course/web',
   ]);
 });
+
+test(
+  'npm start tests the restore of its scheduled apps',
+  { timeout: 300_000 },
+  async ({ signal }) => {
+    const ask = await signIn(started.backendUrl, signal);
+    const stateOf = async name =>
+      (await ask(`/apps/practice/course/${name}`)).protection?.test?.state;
+    let states = [];
+    while (states.length === 0 || states.some(it => !it || it === 'never')) {
+      await sleep(1000, undefined, { signal });
+      states = await Promise.all(['consul-persistent', 'web'].map(stateOf));
+    }
+    assert.deepEqual(states, ['passed', 'readable']);
+  },
+);
 
 test('npm start prints the kubeconfig and the tutorial, and no routine log', () => {
   const output = stripVTControlCharacters(started.lines.join('\n'));

@@ -63,8 +63,7 @@ describe('Advice', () => {
 
   it('shows counts, and loads nothing until its sub-tab is opened', async () => {
     const { backend, tab } = await show({ advice: recorded() });
-    expect(tab).toHaveTextContent('Recommendations (6)');
-    expect(screen.getByText('1 high, 3 medium, 2 low')).toBeVisible();
+    expect(tab).toHaveTextContent('Recommendations (6, 1 high)');
     expect(backend.adviceAsked).toBe(0);
   });
 
@@ -221,7 +220,7 @@ describe('Advice', () => {
       /could not be refreshed: down\. Showing data from/,
     );
     expect(section).toHaveTextContent(/is not on a volume/);
-    expect(screen.getByText('3 medium, 2 low')).toBeVisible();
+    expect(screen.getByText('Recommendations (5)')).toBeVisible();
   });
 
   it('shows hostile text as text', async () => {

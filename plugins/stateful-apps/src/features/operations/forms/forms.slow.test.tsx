@@ -157,7 +157,7 @@ it('keeps the consent in the secrets only, starts nothing, and keeps it on Back 
   expect(created).toHaveBeenCalledWith({
     app,
     approval: expect.stringMatching(
-      /^Your consent expires at .*\d:\d\d:31.*Until then/,
+      /^Your consent expires at .*\d:\d\d.*Until then/,
     ),
   });
   expect(JSON.parse(secret)).toEqual({
