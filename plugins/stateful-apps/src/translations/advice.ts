@@ -2,7 +2,6 @@
 export const adviceMessages = {
   title: 'Recommendations',
   description: 'Changes that make the app more resilient, most severe first.',
-  counts: '{{high}} high, {{medium}} medium, {{low}} low',
   show: 'Show recommendations',
   hide: 'Hide recommendations',
   loading: 'Loading recommendations',
