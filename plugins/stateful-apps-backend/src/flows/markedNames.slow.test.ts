@@ -20,7 +20,9 @@ jest.setTimeout(600_000);
 const APP = '/apps/{cluster}/{namespace}/{name}';
 const read = path => readFileSync(join(__dirname, path));
 
-const SNAPSHOT = read('../consulBackups/archive/__fixtures__/consul-1.14.11.tgz');
+const SNAPSHOT = read(
+  '../consulBackups/archive/__fixtures__/consul-1.14.11.tgz',
+);
 
 /** The keys of this test, and a token, a policy, a lock and an address of the uploaded snapshot. */
 const MARKED =

@@ -337,7 +337,10 @@ describe('restoring a backup', () => {
 
   it('names tokens and locks only to users who may restore or download', async () => {
     const file = await readFile(
-      join(__dirname, '../../consulBackups/archive/__fixtures__/consul-1.14.11.tgz'),
+      join(
+        __dirname,
+        '../../consulBackups/archive/__fixtures__/consul-1.14.11.tgz',
+      ),
     );
     const { body: upload } = await stage.api('/backups/upload', file);
     const run = await restore(upload.id);
