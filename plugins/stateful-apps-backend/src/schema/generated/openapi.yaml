@@ -2529,7 +2529,8 @@ components:
         state:
           $ref: "#/components/schemas/ProtectionState"
         code:
-          description: Absent if the app could not be assessed.
+          description: Absent if the app could not be assessed, and in a summary with the
+            state `no-data`.
           $ref: "#/components/schemas/ProtectionCode"
         reason:
           description: The evidence, or what is missing and its fix, in English sentences.
