@@ -6,6 +6,7 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { pod } from '../gateway/__testUtils__/objects';
 import { isoTime } from '../lib/clock';
 import { openDatabase } from '../lib/database/openDatabase';
+import { untilIdle } from '../notifications/__testUtils__/startAlerts';
 import { AlertTable } from '../notifications/AlertTable';
 import { Outbox } from '../notifications/Outbox';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
@@ -97,6 +98,8 @@ describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
     outbox.add(source);
     await source.sweep();
     await outbox.start();
+    // A stop ends the round.
+    await untilIdle(knex);
     await outbox.stop();
     await source.sweep();
   }
