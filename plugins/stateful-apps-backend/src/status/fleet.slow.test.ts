@@ -229,7 +229,7 @@ describe('the fleet', () => {
     expect(watch.mock.calls.map(call => call[1])).not.toContain('nodes');
   });
 
-  it('gives the first page of a thousand apps in 20 KiB, 1.5 kB on the wire', async () => {
+  it('gives the first page of a thousand apps in 21.5 kB, 1.5 kB on the wire', async () => {
     for (let index = 0; index < 1000; index++) {
       const name = `app-${String(index).padStart(4, '0')}`;
       gateway.put('statefulsets', rawStatefulSet(name, { replicas: 3 }));
@@ -243,7 +243,7 @@ describe('the fleet', () => {
     expect(body.total).toBe(1000);
     expect(body.items).toHaveLength(50);
     expect(gzipSync(text).length).toBeLessThanOrEqual(1_500);
-    expect(text.length).toBeLessThanOrEqual(20 * 1024);
+    expect(text.length).toBeLessThanOrEqual(21_500);
   });
 
   it('probes as often for thirty viewers as for one', async () => {

@@ -188,7 +188,7 @@ export interface ToolRestore {
 /** Whether an app's data can be brought back. Only evidence gives `protected`. @public */
 export interface Protection {
   state: ProtectionState;
-  /** Absent if the app could not be assessed, and in a summary with the state `no-data`. */
+  /** Absent if the app could not be assessed. */
   code?: ProtectionCode;
   /** The evidence, or what is missing and its fix, in English sentences. */
   reason: string;

@@ -88,8 +88,6 @@ function withoutDetails({
   test,
   ...protection
 }: Protection): Protection {
-  // Its code only repeats this state, in every row of a large fleet.
-  if (protection.state === 'no-data') delete protection.code;
   if (!test) return protection;
   const { state, reason, testedAt } = test;
   return {

@@ -2529,8 +2529,7 @@ components:
         state:
           $ref: "#/components/schemas/ProtectionState"
         code:
-          description: Absent if the app could not be assessed, and in a summary with the
-            state `no-data`.
+          description: Absent if the app could not be assessed.
           $ref: "#/components/schemas/ProtectionCode"
         reason:
           description: The evidence, or what is missing and its fix, in English sentences.
