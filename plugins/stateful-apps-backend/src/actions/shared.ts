@@ -48,7 +48,7 @@ export function shownShape(z: typeof Zod) {
         isStated: z
           .boolean()
           .optional()
-          .describe("Only a CronJob's exit code and its owner say so"),
+          .describe("Only a CronJob's exit code and its owner confirm it"),
       })
       .optional()
       .describe('Whether the data can be brought back'),

@@ -48,7 +48,7 @@ type Start = { ref: AppRef; approval: RepairApproval };
 const repairOf = (request: Request) =>
   appWith(request, 'params', repairIdSchema);
 
-/** A task acts as its creator, whoever has cancelled it, so its event names no initiator. */
+/** A task acts as its creator, even if another user cancels it, so its event names no initiator. */
 function cancelEvent(
   ref: AppRef,
   repair: string,

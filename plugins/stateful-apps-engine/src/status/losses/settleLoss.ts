@@ -74,7 +74,7 @@ function isAccepted(
   );
 }
 
-/** Whether a running replica has kept its data, so that this one copies it instead of starting anew. */
+/** Whether a running replica has kept its data, so that this one copies it instead of starting empty. */
 function hasPeer(context: AssessContext, { name }: VolumeLineage): boolean {
   const { set, inputs, claims } = context;
   return (
