@@ -23,17 +23,24 @@ nav:
       - Create apps from templates: templates.md
       - Maintenance operations: operations.md
       - Volumes: volumes.md
-      - Protect any app: snapshots.md
-      - Restore tests: restore-tests.md
-      - Storage without snapshots: without-snapshots.md
-      - Consul backup and restore: backup-restore.md
       - Node drains and upgrades: node-upgrade.md
       - Helm and GitOps: helm-gitops.md
       - PostgreSQL and Redis: databases.md
       - Member health for etcd and NATS: member-health.md
+  - Protect data:
+      - Is the data protected?: protection.md
+      - Schedule volume snapshots: snapshots.md
+      - Storage without snapshots: without-snapshots.md
+      - Velero: velero.md
+      - Consul backup and restore: backup-restore.md
+      - Restore tests: restore-tests.md
+      - Open a copy of a snapshot: open-a-copy.md
   - In an outage:
       - Failure modes: failure-modes.md
       - Recover from quorum loss: repair.md
+      - Restore a volume: restore-volume.md
+      - Restore a volume by hand: restore-by-hand.md
+      - Restore into another cluster or app: restore-elsewhere.md
       - Troubleshooting: troubleshooting.md
   - Reference:
       - Configuration: reference/configuration.md

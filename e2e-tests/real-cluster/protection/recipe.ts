@@ -6,7 +6,12 @@ import { OwnedApp } from '../disasters/OwnedApp';
 import { commandsIn } from '../documented';
 import { eventually } from '../settle';
 
-const PAGES = ['snapshots.md', 'databases.md', 'without-snapshots.md'];
+const PAGES = [
+  'open-a-copy.md',
+  'restore-by-hand.md',
+  'databases.md',
+  'without-snapshots.md',
+];
 
 /**
  * Runs the commands below a heading of the manual.

@@ -78,7 +78,7 @@ async function restoreEtcd({ app, manifest }: Member): Promise<void> {
     repair: 'restore-volumes',
     snapshot: set!,
   });
-  assert.match(guards[0].sentence, /snapshots.md#restore-etcd/);
+  assert.match(guards[0].sentence, /restore-by-hand.md#restore-etcd/);
   const { items = [] } = (await app.view()).snapshots ?? {};
   await followEtcdRestore(
     app,

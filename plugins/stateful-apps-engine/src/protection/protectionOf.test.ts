@@ -261,7 +261,7 @@ it('shows a tried restore only to the app that it was tried for', () => {
 it('says that the snapshots of etcd are restored by hand', () => {
   const reasonOf = options => protection(scheduled(options)).reason;
   expect(reasonOf({ replicas: 3, image: 'etcd' })).toMatch(
-    /by hand.*snapshots\.md#restore-etcd/,
+    /by hand.*restore-by-hand\.md#restore-etcd/,
   );
   expect(reasonOf({})).not.toContain('by hand');
 });

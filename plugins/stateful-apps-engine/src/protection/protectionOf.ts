@@ -32,7 +32,7 @@ function describeRestoreByHand(context: AssessContext): string {
   return set.app.kind !== 'consul' &&
     whyNeverRestored(set) &&
     usableSnapshots(context).length > 0
-    ? ' You restore these snapshots by hand: see dist-packages/docs/snapshots.md#restore-etcd.'
+    ? ' You restore these snapshots by hand: see dist-packages/docs/restore-by-hand.md#restore-etcd.'
     : '';
 }
 

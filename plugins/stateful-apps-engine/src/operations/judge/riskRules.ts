@@ -140,7 +140,7 @@ export const RISK_RULES: Record<RepairRiskCode, RiskRule> = {
     meaning:
       'Restores several replicas from snapshots of a running app that is not queried',
     remedy:
-      '[Take the snapshots at 0 replicas](snapshots.md#restore-replicas-consistently).',
+      '[Take the snapshots at 0 replicas](restore-volume.md#restore-replicas-consistently).',
     advice: { unless: 'replicates' },
   },
   RestoredFilesChanged: {
@@ -150,7 +150,7 @@ export const RISK_RULES: Record<RepairRiskCode, RiskRule> = {
   },
   DisruptionBudgetExceeded: {
     meaning:
-      '[Restores all replicas](snapshots.md#restore-all-replicas), although a PDB forbids stopping them together',
+      '[Restores all replicas](restore-volume.md#restore-all-replicas), although a PDB forbids stopping them together',
     remedy: 'Announce the outage.',
   },
   OrderedStart: {

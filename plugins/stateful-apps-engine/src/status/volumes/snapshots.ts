@@ -179,7 +179,7 @@ export function whyNeverRestored({
     return "Consul is not restored from volume snapshots: a server would forget its votes, or catch up again. Restore one of Consul's backups, or resync one server from its menu.";
   }
   return app.provider?.id === 'etcd' || workload?.image?.name === 'etcd'
-    ? 'etcd is not restored from volume snapshots: one member would crash, and the revision of all would go back, which misleads watchers. Restore it by hand with etcdutl: dist-packages/docs/snapshots.md#restore-etcd'
+    ? 'etcd is not restored from volume snapshots: one member would crash, and the revision of all would go back, which misleads watchers. Restore it by hand with etcdutl: dist-packages/docs/restore-by-hand.md#restore-etcd'
     : undefined;
 }
 

@@ -162,7 +162,7 @@ export function ProtectionSummary(props: Props) {
                 t('protection.losses.hide'),
               )}
             <Link
-              to={`${linkTo('snapshots')}#which-losses-a-copy-survives`}
+              to={`${linkTo('protection')}#which-losses-a-copy-survives`}
               style={{ fontSize: '0.8125rem' }}
             >
               {t('protection.losses.manual')}

@@ -135,7 +135,10 @@ describe('the plan', () => {
           container: { args: ['agent', '-server'] },
         }),
     ],
-    ['snapshots.md#restore-etcd', () => use({ image: 'coreos/etcd:v3.6.0' })],
+    [
+      'restore-by-hand.md#restore-etcd',
+      () => use({ image: 'coreos/etcd:v3.6.0' }),
+    ],
   ])('is refused: %s', (sentence, change) => {
     change();
     expect(refusalOf(restore())).toContain(sentence);
