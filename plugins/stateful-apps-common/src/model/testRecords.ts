@@ -1,7 +1,7 @@
 import { ClaimFacts, PersistentVolumeFacts } from './facts';
 import { RestoreTest } from './restoreTest';
 
-/** A test as the backend keeps it. @internal */
+/** A test as the backend keeps it. */
 export interface StoredTest extends RestoreTest {
   appUid: string;
   /** The VolumeSnapshots that it restores. Absent for Consul. */
@@ -23,7 +23,7 @@ export interface StoredTest extends RestoreTest {
   dueAgainAt?: string;
 }
 
-/** What an app's restore tests depend on. @internal */
+/** What an app's restore tests depend on. */
 export interface RestoreTestInputs {
   /** The tests that can still decide something, newest first. */
   tests: readonly StoredTest[];
