@@ -119,6 +119,7 @@ it('a rebuild to one server without an ID reports no loss, also from its stored 
     state: 'done',
     plan: { strategy: 'save-and-rebuild' },
   });
+  expect(JSON.stringify(run.steps)).toContain('read through consul-0.');
   expect(await reasonLater()).toBe('Healthy');
   expect(JSON.stringify(stage.notifications)).not.toContain('data was lost');
   const set = stage.world.store.get('statefulsets', 'course', stage.set)!;
@@ -126,13 +127,15 @@ it('a rebuild to one server without an ID reports no loss, also from its stored 
 
   // 0.8.0 stored the rebuild's empty cluster as a loss.
   await stage.backends[0].stop();
-  const record = JSON.parse((await stage.knex('raft_records').first()).record);
+  const row = () =>
+    stage.knex('raft_records').where({ set_uid: set.metadata.uid });
+  const record = JSON.parse((await row().first()).record);
   const restore = run.plan.steps.findIndex(
     it => it.action?.type === 'restore-snapshot',
   );
   const { highest } = run.plan.loss;
   record.lost = { at: run.steps[restore].startedAt, highest };
-  await stage.knex('raft_records').update({ record: JSON.stringify(record) });
+  await row().update({ record: JSON.stringify(record) });
   await stage.pass(120_000, 10_000);
   await stage.addBackend();
   expect(await reasonLater()).toBe('Healthy');

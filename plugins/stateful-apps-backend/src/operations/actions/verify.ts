@@ -212,6 +212,8 @@ async function whyUnverifiable(
 
 function requireSameRecords(seen: Seen[]): string {
   const [first, ...others] = seen;
+  if (others.length === 0)
+    return `A test key was written and read through ${first.server.pod}.`;
   const compared = others.flatMap(({ server, lines }) =>
     [...compareRecords(first.lines, lines)].map(([kind, found]) => ({
       both: `${first.server.pod} and ${server.pod}`,
