@@ -55,20 +55,22 @@ describe('diffSnapshots', () => {
     ]);
   });
 
-  it('lists the first 1000 changes with their values, and counts all', async () => {
-    const names = Array.from({ length: 4500 }, (_, at) => `k${10_000 + at}`);
+  it('lists 1000 changes with their values, removals before others, and counts all', async () => {
+    const names = Array.from({ length: 2100 }, (_, at) => `k${10_000 + at}`);
     const side = (value, missing) =>
       Object.fromEntries(
         names.filter((_, at) => at % 3 !== missing).map(key => [key, value]),
       );
     const result = await diff(side('b', 0), side('l', 1), { values: true });
-    expect(result.items.map(item => item.key)).toEqual(names.slice(0, 1000));
-    expect(result.items[998].values).toMatchObject({
+    expect(result.items.map(item => item.key)).toEqual(
+      names.filter((_, at) => at % 3 === 0 || (at % 3 === 2 && at < 900)),
+    );
+    expect(result.items[599].values).toMatchObject({
       backup: btoa('b'),
       live: btoa('l'),
     });
     expect(result).toMatchObject({
-      totals: { added: 1500, changed: 1500, removed: 1500, unchanged: 0 },
+      totals: { added: 700, changed: 700, removed: 700, unchanged: 0 },
       isTruncated: true,
     });
   });

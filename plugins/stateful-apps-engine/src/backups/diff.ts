@@ -39,22 +39,28 @@ export interface RestoreComparison {
   notes: string[];
 }
 
-/** Lists the keys that a restore of `backup` would add, change or remove: the first `limit` by name. */
+/** Lists the keys that a restore of `backup` would add, change or remove. Past `limit`, what it destroys is listed first. */
 export function diffKeys(
   backup: SnapshotDigest,
   live: SnapshotDigest,
   limit: number,
 ): Pick<BackupDiff, 'totals' | 'items' | 'isTruncated'> {
   const totals = { added: 0, changed: 0, removed: 0, unchanged: 0 };
-  const items: KeyChange[] = [];
+  const listed: Record<KeyChange['change'], KeyChange[]> = {
+    removed: [],
+    changed: [],
+    added: [],
+  };
   for (const [key, change] of changes(backup.records.keys, live.records.keys)) {
-    // Snapshots are sorted by key, so later changes of a kind cannot be among the first.
-    if (totals[change]++ < limit) items.push({ key, change });
+    if (totals[change]++ < limit) listed[change].push({ key, change });
   }
   totals.unchanged = backup.records.keys.size - totals.added - totals.changed;
   return {
     totals,
-    items: items.sort((a, b) => (a.key < b.key ? -1 : 1)).slice(0, limit),
+    items: Object.values(listed)
+      .flat()
+      .slice(0, limit)
+      .sort((a, b) => (a.key < b.key ? -1 : 1)),
     isTruncated: totals.added + totals.changed + totals.removed > limit,
   };
 }

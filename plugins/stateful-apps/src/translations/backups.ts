@@ -111,7 +111,7 @@ export const backupsMessages = {
     asOf: 'Compared at {{time}}.',
     refresh: 'Compare again',
     truncated:
-      'Only the first {{shown}} changes are listed. Filter by a prefix to see the others.',
+      'Only {{shown}} changes are listed. The list favors removed and changed keys. Filter by a prefix to see the others.',
     incomplete:
       'Too many keys differ to list the changes of the selected keys. The plan names the keys that it restores.',
     prefix: 'Key prefix',
