@@ -174,7 +174,8 @@ describe('a forecast', () => {
       sentence: expect.stringMatching(
         /^The app is down until node-0 is uncordoned/,
       ),
-      next: { sentence: 'The pod starts once node-0 is uncordoned.' },
+      state: 'needs-person',
+      next: { sentence: expect.stringMatching(/^Uncordon node-0/) },
     });
   });
 

@@ -27,7 +27,7 @@ export interface IdentityVerdict extends Verdict {
   crashed?: string;
   /** Kept out of the sentence, which reaches every viewer, the history and alerts. */
   probeOutput?: string;
-  /** What the replica waits for, as a clause after `until`. */
+  /** Set if the whole app is down: what this replica waits for, as a clause after `until`. */
   downUntil?: string;
   wait?: WaitView;
   /** The mode that would require action by now, if there were no `wait`. */

@@ -1,6 +1,5 @@
 import { AppVerdict, FailureMode, NextStep } from '../../common';
 import { nextStep } from '../nextStep';
-import { servingElsewhere } from '../replication/siblings';
 import { EXPECTED_DURATIONS } from '../thresholds';
 import { AppCase, AppCheck } from './AppCheck';
 
@@ -57,18 +56,12 @@ function wholeRecovery({
 function verdictOf(
   mode: FailureMode,
   found: AppCase['identities'],
-  { context, identities, consul, members }: AppCase,
+  { identities, consul, members }: AppCase,
 ): AppVerdict {
   const [first, ...others] = found;
   const sentences = [`${first.view.name}: ${first.verdict.sentence}`];
   const { downUntil } = first.verdict;
-  if (
-    downUntil &&
-    !consul &&
-    identities.every(it => !it.view.pod?.ready) &&
-    servingElsewhere(context) === 0
-  )
-    sentences.unshift(`The app is down until ${downUntil}.`);
+  if (downUntil) sentences.unshift(`The app is down until ${downUntil}.`);
   if (others.length > 0) {
     const names = others.map(item => item.view.name);
     sentences.push(othersSentence(names, identities.length));

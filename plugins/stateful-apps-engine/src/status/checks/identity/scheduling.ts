@@ -8,11 +8,13 @@ import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { evidence } from '../../evidence';
 import { hostOffConfirmations } from '../../hostsOff';
+import { isReady } from '../../identityState';
 import { remainingCopies } from '../../losses/deletionCost';
 import { nextStep, operatorStep } from '../../nextStep';
 import { drainOf } from '../../placement/nodeDrain';
 import { admits } from '../../placement/placement';
 import { nodesOfVolumes } from '../../placement/scheduler';
+import { servingElsewhere } from '../../replication/siblings';
 import { THRESHOLDS } from '../../thresholds';
 import { missingClaimIn } from '../../waits/events';
 import { returnMode } from '../consul/memberFailureModes';
@@ -106,6 +108,8 @@ interface OwnCause {
   why: string;
   remedy: string;
   until?: string;
+  /** Set if no other node can take the pod, so waiting does not help. */
+  needsUncordon?: boolean;
 }
 
 /** Uncordoning does not stop the removal of a node. */
@@ -157,6 +161,7 @@ function causeOnOwnNode(
       why: `${where}, which ${is} cordoned.`,
       remedy: `Uncordon ${name}. ${KEEP}`,
       until: `${names[0]} is uncordoned${isLocal ? '' : ', or a node is added in its zone'}`,
+      needsUncordon: isLocal,
     };
   }
   const neighbors = open.map(
@@ -225,7 +230,12 @@ export const checkScheduled: IdentityCheck = item => {
       : (inTemplate ?? causeOnOwnNode(item, message));
   const [usualMode, usualRemedy] = cause ? [cause[1], cause[2]] : OTHER;
   const { mode = usualMode, remedy = usualRemedy } = own ?? {};
-  const isStuck = since > THRESHOLDS.unschedulable;
+  const isDown =
+    context.set.app.kind !== 'consul' &&
+    context.slots.every(it => !it.pod || !isReady(it.pod)) &&
+    servingElsewhere(context) === 0;
+  const isStuck =
+    since > THRESHOLDS.unschedulable || (isDown && own?.needsUncordon);
   const [trouble, outlook] = BINDING_FAILED.test(message)
     ? ['The volume could not be bound', 'The scheduler retries.']
     : [
@@ -240,7 +250,7 @@ export const checkScheduled: IdentityCheck = item => {
     reason: (condition.reason ?? 'Unschedulable') as KubernetesReason,
     sentence: `${trouble}: ${firstSentence(message)}${own ? ` ${own.why}` : ''}`,
     isOutsideTemplate: mode === 'VolumeUnavailable' && !inTemplate,
-    ...(own?.until && { downUntil: own.until }),
+    ...(isDown && own?.until && { downUntil: own.until }),
     next: isStuck
       ? operatorStep(safeRemedy(item, remedy))
       : nextStep(
