@@ -71,6 +71,17 @@ describe('two losses in a row', () => {
     expect([saved, empty].map(warns)).toEqual([true, false]);
   });
 
+  it('are not announced by an undo once they are accepted', () => {
+    app.operate({ repair: 'restore-volumes', snapshot: app.snapshot() });
+    app.lose(PVC);
+    const snapshot = [...app.data.keys()].find(it => it.includes('-replaced-'));
+    const risks = () =>
+      JSON.stringify(app.plan({ repair: 'restore-volumes', snapshot }));
+    expect(risks()).toContain('The loss is reported until');
+    app.acceptLoss();
+    expect(risks()).not.toContain('The loss is reported until');
+  });
+
   it('are each told', () => {
     expect(alertOf(lossAlert, app.view())).toBeUndefined();
     app.lose(PVC);

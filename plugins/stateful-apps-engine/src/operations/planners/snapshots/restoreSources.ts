@@ -6,12 +6,14 @@ import {
   ObjectMetadata,
   originalLabels,
   parseAsideClaim,
+  parseLostAt,
   shellCommand,
   SNAPSHOT_KEYS,
   StorageClassFacts,
   VolumeSnapshotFacts,
 } from '../../../common';
 import { findPlacement } from '../../../forecast/placement';
+import { isLossAccepted } from '../../../status/acceptedLoss';
 import { AssessContext } from '../../../status/context';
 import { lossBefore } from '../../../status/losses/findLosses';
 import { unixSeconds } from '../../../status/volumes/restores';
@@ -139,11 +141,12 @@ export function lossLabel(
   context: AssessContext,
   source: Pick<RestoreSource, 'claim' | 'takenAt' | 'aside' | 'snapshot'>,
 ): Record<string, string> | undefined {
-  const lostAt = lossBefore(context, { ...source.snapshot, ...source });
-  const seconds = source.aside
-    ? source.aside.labels[SNAPSHOT_KEYS.lostAt]
-    : lostAt && String(unixSeconds(lostAt));
-  return seconds ? { [SNAPSHOT_KEYS.lostAt]: seconds } : undefined;
+  const at = source.aside
+    ? parseLostAt(source.aside.labels[SNAPSHOT_KEYS.lostAt])
+    : lossBefore(context, { ...source.snapshot, ...source });
+  if (!at || (source.aside && isLossAccepted({ at }, context.inputs)))
+    return undefined;
+  return { [SNAPSHOT_KEYS.lostAt]: String(unixSeconds(at)) };
 }
 
 /** What the next PVC requests. It ignores a reserved volume that does not fit, and gets an empty one. */
