@@ -84,6 +84,17 @@ describe.each(['random', 'pinned', 'none'] as const)('cluster ID: %s', id => {
     expect(expiredBackups(backups, policy, now)).not.toContain(good);
   });
 
+  it('does not call the data of a restored upload lost', () => {
+    const { consul, backups, good, place } = lost();
+    consul.restore({ data: 'original', index: 100 });
+    const restored = { ...uploadOf(good), holds: 'unknown' };
+    const later = backUp(consul, backups, {
+      ...restored,
+      at: factsOf(consul).now,
+    });
+    expect(place(later)).toBe(id === 'random' ? 'expected' : 'unknown');
+  });
+
   it('calls the accepted data no loss, and asks if no ID names it', () => {
     const { consul, backups, empty } = lost();
     backUp(consul.accept(), backups);

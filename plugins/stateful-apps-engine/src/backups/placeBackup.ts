@@ -130,6 +130,12 @@ export function placeBackup(
       ? originOf({ sha256: snapshot?.sha256 }, backups)
       : backup;
   if (!source || backup.isForeign) return 'unknown';
+  // Only the restore of a backup that cannot be placed starts a name after the last loss.
+  if (
+    Date.parse(source.afterLossAt ?? '') >
+    Date.parse(facts.raft?.lost?.at ?? '')
+  )
+    return 'unknown';
   if (followsOpenLoss(source, facts)) return 'other';
   const [newest] = candidatesOf(backups, facts);
   if (!newest)
