@@ -108,7 +108,7 @@ export class RestoredApp {
   }
 
   /** Takes a set of the running replicas, and returns its name. */
-  snapshot(): string {
+  snapshot(isScheduled = false): string {
     const set = `set-${++this.#count}`;
     const at = this.#time();
     for (const claim of [...this.#pods.keys()].map(it => `data-db-${it}`)) {
@@ -117,6 +117,12 @@ export class RestoredApp {
       this.#snapshots.push({
         ...this.#model.snapshots.items[0],
         ...{ name, uid: name, claim, set, takenAt: at, creationTimestamp: at },
+        ...(isScheduled && {
+          auto: {
+            claimUid: this.#claims.get(claim).uid,
+            setSize: this.#pods.size,
+          },
+        }),
       });
     }
     this.#observe();

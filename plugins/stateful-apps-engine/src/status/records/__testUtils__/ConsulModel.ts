@@ -26,10 +26,13 @@ export class ConsulModel {
   record?: RaftRecord;
   /** Changes each probe before the backend gets it. */
   distort: (probe: ConsulProbe, ordinal: number) => void = () => {};
+  /** What the watches show instead of the truth. */
+  fault?: (inputs: AppInputs) => Partial<AppInputs>;
   rebuilt?: AppInputs['rebuild'];
   emptied?: AppInputs['emptied'];
   #ms = Date.parse(BASE.now);
   #count = 0;
+  #moves = 0;
   #acceptedAt?: string;
   readonly #servers = ALL.map(() => ({ pod: 0, disk: 0, startedAt: BASE.now }));
 
@@ -66,6 +69,12 @@ export class ConsulModel {
   replaceInTurn(): this {
     for (const ordinal of ALL) this.replace([ordinal]);
     return this;
+  }
+
+  /** As another tool does it: the same files, under new PVCs. */
+  move(): this {
+    this.#moves += 1;
+    return this.replace(ALL, true);
   }
 
   loseAll({ term = 2, index = 20 } = {}): this {
@@ -142,13 +151,15 @@ export class ConsulModel {
       pods,
       claims: BASE.claims.map(it => ({
         ...it,
-        uid: `${it.name}-${this.#servers[Number(it.name.at(-1))].disk}`,
+        uid: `${it.name}-${this.#servers[Number(it.name.at(-1))].disk}-${this.#moves}`,
+        ...(this.#moves > 0 && { hasDataSource: true }),
       })),
       probes: new Map(
         pods.map(({ uid }, ordinal) => [uid, this.#probe(ordinal, uid, now)]),
       ),
       rebuild: this.rebuilt,
       emptied: this.emptied,
+      ...this.fault?.(BASE),
     };
   }
 

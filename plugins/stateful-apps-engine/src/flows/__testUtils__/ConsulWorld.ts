@@ -1,28 +1,26 @@
-import * as fc from 'fast-check';
 import {
   ConsulModel,
   ModelOptions,
-} from '../status/records/__testUtils__/ConsulModel';
-import { bringsLossBack, recoveryOffer } from './loss';
-import { marksOfBackup, marksOfUpload } from './lossBeforeBackup';
-import { lossAfterRestore, originOf, placeRestored } from './placeBackup';
-import { expiredBackups } from './retention';
+} from '../../status/records/__testUtils__/ConsulModel';
+import { bringsLossBack, recoveryOffer } from '../../backups/loss';
+import { marksOfBackup, marksOfUpload } from '../../backups/lossBeforeBackup';
+import {
+  lossAfterRestore,
+  originOf,
+  placeRestored,
+} from '../../backups/placeBackup';
+import { expiredBackups } from '../../backups/retention';
+import { overviewOf } from '../../recommendations/advise';
+import { World } from './World';
 
 const POLICY = { last: 1, daily: 0, weekly: 0, safetyDays: 0 };
-const STEPS = [
-  'back-up',
-  'lose',
-  'restore',
-  'offer',
-  'upload',
-  'undo',
-  'accept',
-  'restart',
-  'silence',
-] as const;
 
 /** Calls the engine as the backend does, and knows the data of Consul and of each backup. */
-class Sequence {
+export class ConsulWorld implements World {
+  readonly events = [
+    ...['write', 'copy', 'lose', 'restore', 'take the offer', 'upload'],
+    ...['undo', 'accept', 'move', 'silence'],
+  ];
   readonly #consul: ConsulModel;
   #expected = 'original';
   /** Newest first. `data` and `lacks` are the truth, which the engine never reads. */
@@ -32,6 +30,10 @@ class Sequence {
   constructor(private readonly id: ModelOptions['id']) {
     this.#consul = new ConsulModel({ id }).observe();
     this.#save('schedule');
+  }
+
+  get isMissing(): boolean {
+    return this.#consul.data !== this.#expected;
   }
 
   #facts() {
@@ -107,18 +109,20 @@ class Sequence {
     this.#save('after-repair');
   }
 
-  play(type: (typeof STEPS)[number], position: number): void {
+  play(event: string, position: number): void {
     const consul = this.#consul;
+    consul.fault = undefined;
     const backups = this.#backups;
-    const steps: Record<typeof type, () => unknown> = {
-      'back-up': () => this.#save('schedule'),
+    const steps: Record<string, () => unknown> = {
+      write: () => (consul.index += 5),
+      copy: () => this.#save('schedule'),
       upload: () => this.#save('upload'),
       // A shorter log shows a loss without a cluster ID.
       lose: () => {
         consul.loseAll({ index: 20 }).observe().index = 50;
       },
       restore: () => this.#restore(backups[position % backups.length]),
-      offer: () => {
+      'take the offer': () => {
         const id = this.#offer()?.backupId;
         this.#restore(backups.find(it => it.id === id));
       },
@@ -126,45 +130,38 @@ class Sequence {
       accept: () => {
         if (consul.record?.lost) this.#expected = consul.accept().data;
       },
-      restart: () => consul.resume(),
+      move: () => consul.move(),
       silence: () => {
         consul.distort = probe =>
           Object.assign(probe, { leader: undefined, clusterId: undefined });
         consul.observe().distort = () => {};
       },
     };
-    steps[type]();
-    this.#check();
+    steps[event]();
   }
 
-  #check(): void {
+  restart(fault?: ConsulModel['fault']): void {
+    this.#consul.resume().fault = fault;
+  }
+
+  report() {
     const offer = this.#offer();
-    const { reason, sentence } = this.#consul.verdict();
+    const { state, reason, sentence } = this.#consul.verdict();
+    // Without an ID of its own, Consul cannot always tell two data apart, and says so.
     const isDoubt = (text: string): boolean =>
       this.id !== 'random' && text.includes('unknown whether');
     const offered = this.#backups.find(it => it.id === offer?.backupId);
-    if (offer && !isDoubt(offer.message) && offered.data !== this.#expected)
-      throw new Error('The offered backup lacks the lost data.');
-    const isMissing = this.#consul.data !== this.#expected;
-    if (isMissing && reason !== 'RecreatedEmpty')
-      throw new Error('Missing data is not reported.');
-    if (!isMissing && reason === 'RecreatedEmpty' && !isDoubt(sentence))
-      throw new Error('Present data is reported as lost.');
+    const facts = this.#facts();
+    const status = { state: 'ok', lastAt: facts.now } as const;
+    const backups = { isScheduled: true, status, location: 'remote' } as const;
+    return {
+      state,
+      protection: overviewOf({ ...facts, backups }).protection.state,
+      saysLost: reason === 'RecreatedEmpty' && !isDoubt(sentence),
+      ...(offer &&
+        !isDoubt(offer.message) && {
+          offerHasData: offered.data === this.#expected,
+        }),
+    };
   }
 }
-
-it.each(['random', 'pinned', 'none'] as const)(
-  'follows the data through any sequence (ID: %s)',
-  async id => {
-    const step = fc.tuple(fc.constantFrom(...STEPS), fc.nat(20));
-    await fc.assert(
-      fc.property(fc.array(step, { maxLength: 14, size: 'max' }), steps => {
-        const sequence = new Sequence(id);
-        for (const it of steps)
-          expect(() => sequence.play(...it)).not.toThrow();
-      }),
-      { seed: 7, numRuns: 100, endOnFailure: true },
-    );
-  },
-  300_000,
-);
