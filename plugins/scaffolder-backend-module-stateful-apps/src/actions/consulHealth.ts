@@ -235,6 +235,6 @@ async function checkData(
   const missing = (listed?.status ?? view.backup)?.missingData;
   if (missing?.reason !== 'Recreated') return missing?.message;
   throw new Error(
-    `${missing.message} Restore a backup, or accept the loss under Backups on the app's tab.`,
+    `${missing.message} Restore a backup, or accept the loss on the app's tab.`,
   );
 }

@@ -172,7 +172,7 @@ export interface LogsOptions extends RequestOptions {
  * @public
  */
 export interface StatefulAppsApi {
-  /** Backups of Consul apps. If an implementation omits this, the tab has no Backups section. */
+  /** Backups of Consul apps. If an implementation omits this, Protection lists no backups. */
   readonly backups?: BackupsApi;
 
   /** If an implementation omits this, the pages show only the latest result of a restore test. */

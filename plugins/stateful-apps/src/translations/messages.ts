@@ -148,8 +148,8 @@ export const messages = {
         'Create {{name}} in namespace {{namespace}} again, owned by {{owners}}.',
       claims: 'The new app mounts the remaining PVCs.',
       snapshots:
-        'To restore a snapshot, start with 0 replicas, restore it on the Volumes sub-tab, and scale up.',
-      backups: 'To restore a backup, open the Backups sub-tab.',
+        'To restore a snapshot, start with 0 replicas, restore it on the Protection sub-tab, and scale up.',
+      backups: 'To restore a backup, open the Protection sub-tab.',
       schedule: 'Set its earlier schedule again:',
     },
     contents_one: '{{count}} retained VolumeSnapshotContent remains.',

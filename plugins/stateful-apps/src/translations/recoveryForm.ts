@@ -38,7 +38,7 @@ export const recoveryFormMessages = {
     keys_other: '{{count}} keys',
     rehearsalFailed: 'Failed its restore test',
     choose: 'Choose a backup.',
-    none: 'This app has no backup that you can use. To use another app’s backup, open this app, and select Backups and then Restore from another app.',
+    none: 'This app has no backup that you can use. To use another app’s backup, open this app, and select Protection and then Restore from another app.',
     afterLoss:
       'The newest backup lacks the lost data. Choose a backup from before the loss.',
     failed: 'The backups could not be listed: {{message}}',

@@ -52,7 +52,7 @@ export function describeBackups(context: AssessContext): string {
   }
   if (sentences.length > 0) return sentences.join(' ');
   if (inputs.backups?.status) {
-    return 'This StatefulSet has no backup from before the loss. The Backups section of the Stateful tab lists earlier backups and accepts uploads.';
+    return 'This StatefulSet has no backup from before the loss. The Protection sub-tab lists earlier backups and accepts uploads.';
   }
   return savedAt === 'never'
     ? 'No backup is known: no repair has backed up the data in the last week.'
