@@ -143,6 +143,12 @@ describe('the Volumes model', () => {
     expect(retentionFacts(view, t)).toEqual([]);
   });
 
+  it('marks the PVC that lost its data', () => {
+    const view = appView(1);
+    view.identities[0].volumes[0].earlierData = 'lost';
+    expect(texts(volumeRows(view, t)[0].volume)).toContain('Earlier data lost');
+  });
+
   it('shows the StorageClass of an unreadable PVC as unknown', () => {
     const view = appView(1);
     view.identities[0].volumes[0].claim = { name: 'data', phase: 'Unknown' };

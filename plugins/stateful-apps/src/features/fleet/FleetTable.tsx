@@ -34,7 +34,7 @@ const useStyles = makeStyles(
     sort: {
       position: 'relative',
       minHeight: 24,
-      '& + &': { marginLeft: theme.spacing(2) },
+      '&:not(:last-child)': { marginRight: theme.spacing(2) },
       '& svg': {
         position: 'absolute',
         left: '100%',

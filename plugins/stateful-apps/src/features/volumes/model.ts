@@ -76,6 +76,7 @@ function volumeRow(
             ? { ...fact, tone: 'plain' }
             : fact,
       ),
+      ...pick('data'),
       ...pick('resize').map(fact => ({
         ...fact,
         text: fact.detail ?? fact.text,

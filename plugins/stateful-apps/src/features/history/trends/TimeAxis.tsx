@@ -1,6 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import { TrendRange, TrendsView } from '@stateful-apps/backstage-plugin-common';
 import { PointerEvent } from 'react';
+import { NARROW } from '../../../components/DataTable';
 import { toneColor } from '../../../components/useToneStyles';
 import { useText } from '../../../hooks/useText';
 
@@ -86,6 +87,8 @@ const useStyles = makeStyles(
     tick: {
       position: 'absolute',
       transform: 'translateX(-50%)',
+      // On a phone, the labels would overlap each other and "now".
+      [NARROW]: { '&:nth-last-child(even)': { display: 'none' } },
       '&::before': {
         content: '""',
         position: 'absolute',
