@@ -1,10 +1,12 @@
 import { annotated, chartApp } from '../__testUtils__/chartApp';
 import { projectObject } from '../common';
 import { lossAlert, statusAlert } from '../notifications/notices';
+import { approvedRun } from '../operations/__testUtils__/approvedRun';
 import { RestoredApp } from '../operations/__testUtils__/RestoredApp';
 import { withSnapshots } from '../operations/__testUtils__/withSnapshots';
+import { withOperation } from '../operations/status/withOperation';
 import { overviewOf } from '../recommendations/advise';
-import { assessApp } from '../status/assessApp';
+import { assessApp, assessWithClock } from '../status/assessApp';
 import { createContext } from '../status/createContext';
 import { nextClaimRecord } from '../status/losses/findLosses';
 
@@ -361,4 +363,28 @@ it.each([
       offer && 'needs-person VolumeLost',
     );
   }
+});
+
+it('does not ask for the restore that is running', () => {
+  const app = new RestoredApp(1);
+  app.write();
+  const request = {
+    repair: 'restore-volumes',
+    snapshot: app.snapshot(),
+  } as const;
+  app.lose(PVC);
+  const inputs = app.inputs();
+  const plan = app.plan(request);
+  const latest = approvedRun(plan, {
+    request,
+    approvedAt: inputs.now,
+    setUid: inputs.statefulSet.uid,
+    steps: plan.steps.map((_, at) => ({
+      notes: [],
+      ...(at === 0 && { startedAt: inputs.now }),
+    })),
+  });
+  const { verdict } = withOperation(assessWithClock(inputs, 1), { latest });
+  expect(verdict.reason).toBe('VolumeLost');
+  expect(verdict.next!.sentence).not.toMatch(/Restore that|accept the loss/);
 });

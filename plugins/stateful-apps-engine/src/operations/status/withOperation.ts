@@ -175,7 +175,11 @@ function duringRun(
     };
   } else if (fault) {
     // No second operation can start, so none is suggested.
-    const next = fault.next && { ...fault.next, requests: undefined };
+    const isRemedy =
+      run.request.repair === 'restore-volumes' && fault.reason === 'VolumeLost';
+    const next = isRemedy
+      ? nextStep(describeNext(run))
+      : fault.next && { ...fault.next, requests: undefined };
     verdict = { ...fault, sentence: join(fault.sentence, progress), next };
   } else {
     verdict = {

@@ -1,6 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import { AppView, ClaimView } from '@stateful-apps/backstage-plugin-common';
+import { parseAsideClaim } from '@stateful-apps/backstage-plugin-common/internal';
 import { DataTable } from '../../components/DataTable';
 import { FactList } from '../../components/FactLine';
 import { Section } from '../../components/Section';
@@ -83,6 +84,8 @@ export function Volumes({ view }: { view: AppView }) {
   const rows = volumeRows(view, t);
   const retention = retentionFacts(view, t);
   const kept = keptClaims(view);
+  const isStaging = ({ name }: ClaimView) =>
+    view.operation?.state === 'running' && parseAsideClaim(name);
   return (
     <>
       <Section title={t('volumes.title')} isTitleHidden>
@@ -110,7 +113,7 @@ export function Volumes({ view }: { view: AppView }) {
       />
       <LeftoverClaims
         claims={view.leftoverClaims.filter(
-          it => !it.replacedIn && !kept.includes(it),
+          it => !it.replacedIn && !kept.includes(it) && !isStaging(it),
         )}
       />
     </>
