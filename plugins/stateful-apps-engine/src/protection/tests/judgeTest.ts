@@ -72,7 +72,7 @@ function baselineOf(context: AssessContext, test: StoredTest) {
 
 function compare(
   passed: TestOutcome & { counts: RestoreTestCounts },
-  { copy, counts: before = {}, acceptedBy }: StoredTest,
+  { copy, takenAt = copy, counts: before = {}, acceptedBy }: StoredTest,
 ): TestOutcome {
   if (acceptedBy) return passed;
   const { counts } = passed;
@@ -84,7 +84,7 @@ function compare(
       state: 'failed',
       code: 'Emptied',
       counts,
-      reason: `The copy has no ${emptied}, but ${copy} had ${before[emptied]}.`,
+      reason: `The copy has no ${emptied}, but the copy from ${takenAt} had ${before[emptied]}.`,
     };
   // Queues drain and keys expire, so less data is no failure.
   const shrunk = (['rows', 'keys', 'bytes'] as const).find(
@@ -95,7 +95,7 @@ function compare(
         ...passed,
         code: 'Shrunk',
         keeps: copy,
-        reason: `${passed.reason} That is less than half of the ${formatCount(before[shrunk]!, shrunk)} in ${copy}, which is kept for 30 days if it still exists.`,
+        reason: `${passed.reason} That is less than half of the ${formatCount(before[shrunk]!, shrunk)} in the copy from ${takenAt}, which is kept for 30 days if it still exists.`,
       }
     : passed;
 }

@@ -52,7 +52,7 @@ function describeFailure(
     ? pending
     : 'Two copies have failed, so the live data is probably affected too.';
   return [
-    `${failed.copy} failed its restore test.`,
+    `The copy from ${failed.takenAt ?? failed.copy} failed its restore test.`,
     failed.reason,
     scope,
     describeLastPass(context, replica.passed),

@@ -86,9 +86,11 @@ export function TestLine(props: {
       )}
       <div className={tones.quiet}>
         {!props.said.includes(reason) && (
-          <GuideLinks text={visibleSentence(reason)} />
+          <>
+            <GuideLinks text={visibleSentence(reason)} />
+            {figures.length > 0 && ` (${figures.join(', ')})`}{' '}
+          </>
         )}
-        {figures.length > 0 && ` (${figures.join(', ')})`}{' '}
         {skipped && <GuideLinks text={visibleSentence(skipped)} />}
       </div>
       {start && (
