@@ -15,7 +15,7 @@ import {
 
 /** Seven rows fill a page of 8 KiB. */
 const ROWS = 860_000;
-const ROUNDS = 3;
+const ROUNDS = 5;
 const MOST_RATIO = 1.25;
 
 async function deployGigabyte(app: OwnedApp): Promise<void> {
@@ -52,13 +52,14 @@ async function byPlugin(app: OwnedApp): Promise<void> {
   );
 }
 
-/** Runs the same pod with kubectl, without the labels by which the plugin would claim it. */
+/** Runs the same pod and reads its log with kubectl, without the labels by which the plugin would claim it. */
 async function byHand(app: OwnedApp, like: KubernetesObject): Promise<void> {
+  const name = `${app.ref.name}-restore-test-by-hand`;
   const pod = JSON.stringify({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      name: `${app.ref.name}-restore-test-by-hand`,
+      name,
       labels: like.metadata.labels,
       ownerReferences: like.metadata.ownerReferences,
     },
@@ -74,6 +75,7 @@ async function byHand(app: OwnedApp, like: KubernetesObject): Promise<void> {
     ['wait', '--for=jsonpath={.status.phase}=Succeeded', '--timeout=9m'],
     pod,
   );
+  await app.kubectl('logs', name);
   await run(['delete'], pod);
 }
 
