@@ -212,7 +212,8 @@ export function AppBoard(
               {view?.set.source && ` · ${sourceText(view.set.source, t)}`}
             </span>
           </Typography>
-          <LiveAge state={state} />
+          {/* An app on a disconnected cluster may still exist. */}
+          {!(isGone && missing.lost) && <LiveAge state={state} />}
           {links}
           <RepairMenu name={app.name} />
         </header>

@@ -52,7 +52,7 @@ describe('an app of a lost cluster', () => {
       expect(document.body).toHaveTextContent('context of the new cluster');
       expect(document.body).toHaveTextContent('the storage was not checked');
       expect(document.body).not.toHaveTextContent(
-        /context of cluster east|was deleted/,
+        /context of cluster east|was deleted|no longer exists/,
       );
       expect(screen.getByText('newest')).toBeInTheDocument();
     },
