@@ -20,6 +20,7 @@ import {
   survivorHung,
 } from './interrupted';
 import { namespaceDeleted } from './namespaceDeleted';
+import { nginxReturns } from './nginxReturns';
 import {
   fromEarlierRelease,
   repositoryCorrected,
@@ -95,6 +96,7 @@ const STORIES: Stories = {
   'early-rerun': rerunTooEarly,
   'early-restart': restartedTooEarly,
   git: repositoryCorrected,
+  returns: nginxReturns,
   selections: selectionsRestored,
 };
 

@@ -218,9 +218,10 @@ async function restores(user: TemplateUser, backup: string): Promise<void> {
       );
       const link = page.getByRole('link', { name: 'Open the restore' });
       const url = new URL((await link.getAttribute('href'))!, page.url());
-      const { state } = await app.ended(url.searchParams.get('repair')!);
+      const { state, why } = await app.ended(url.searchParams.get('repair')!);
       if (text.includes('is cancelled')) assert.equal(state, 'stopped');
       if (state === 'stopped') {
+        assert.match(why!, /its scaffolder task was cancelled/);
         assert.equal(await app.sh(0, 'consul kv get late'), 'yes');
         await app.sh(0, 'consul kv delete late');
       }

@@ -70,6 +70,13 @@ function importedSnapshot(app: OwnedApp) {
   );
 }
 
+/** No rule keeps these replicas apart, and their restored volumes are tied to a node. */
+async function assertSpread(app: OwnedApp): Promise<void> {
+  const { identities } = await app.view();
+  const nodes = new Set(identities.map(it => it.place?.node));
+  assert.equal(nodes.size, identities.length, [...nodes].join());
+}
+
 async function restoreEtcd({ app, manifest }: Member): Promise<void> {
   await app.apply(await manifest(app));
   await app.ready();
@@ -139,6 +146,8 @@ export async function namespaceRestored(story: OwnedApp): Promise<void> {
     await story.kubectl('delete', 'namespace', ref.namespace);
     for (const it of members) commands.set(it, await importCommand(it.app));
     await visit(members[0].app, async page => {
+      const steps = page.getByRole('list', { name: 'Restore the app' });
+      assert.match(await steps.innerText(), /guests.*24h/s);
       await page.getByRole('button', { name: 'Show import' }).first().click();
       await capture(story, page, 'import');
     });
@@ -152,6 +161,7 @@ export async function namespaceRestored(story: OwnedApp): Promise<void> {
       if (member === members[0]) await run.allowRepairing(ref.namespace);
       await (member.title === 'etcd' ? restoreEtcd : restoreFromStatus)(member);
       await assertKept(member);
+      if (member.title === 'Patroni') await assertSpread(member.app);
       return `${Math.round((Date.now() - startedAt) / 1000)} s`;
     });
 }
