@@ -14,7 +14,7 @@ export function StatusFacts({ view, tabs }: { view: AppView; tabs: SubTabs }) {
   const t = useText();
   const quorum = quorumFact(view, t);
   const storage = storageProblem(view, t);
-  const { state, checked } = view.verdict;
+  const { state, checked, sentence } = view.verdict;
   return (
     <>
       {quorum && (
@@ -37,9 +37,11 @@ export function StatusFacts({ view, tabs }: { view: AppView; tabs: SubTabs }) {
           </Link>
         </span>
       )}
-      {state === 'healthy' && checked === 'pods' && (
-        <span className={line}>{t('app.strip.onlyPods')}</span>
-      )}
+      {state === 'healthy' &&
+        checked === 'pods' &&
+        !sentence.includes(' checked.') && (
+          <span className={line}>{t('app.strip.onlyPods')}</span>
+        )}
     </>
   );
 }
