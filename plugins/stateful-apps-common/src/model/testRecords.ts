@@ -13,6 +13,8 @@ export interface StoredTest extends RestoreTest {
   }>;
   /** Set for a Consul backup that is an upload, another app's, or of an emptied cluster. Its test says nothing about the app. */
   isOfOtherData?: true;
+  /** When a backend replica set out to create its pod, in Unix milliseconds. */
+  claimedAt?: number;
   /** Set once its pod exists. */
   podUid?: string;
   /** Set if nothing will delete its PersistentVolumes. */
@@ -42,6 +44,7 @@ export function publicTest({
   appUid: _app,
   sources: _sources,
   isOfOtherData: _other,
+  claimedAt: _claimed,
   podUid: _pod,
   leavesVolumes: _leaves,
   keeps: _keeps,

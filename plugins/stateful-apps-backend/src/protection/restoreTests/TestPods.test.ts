@@ -3,25 +3,24 @@ import { loadFixture, withSnapshots } from '@stateful-apps/engine/testUtils';
 import { TestPods } from './TestPods';
 
 it.each([
-  ['has not started it', {}, 1],
-  ['has created its pod', { podUid: 'first' }, 0],
-  ['has ended it', { state: 'not-tested' }, 0],
+  ['has not claimed it', true, 1],
+  ['has claimed it', false, 0],
 ])(
   'creates the pod of a test once, if another backend %s during the dry run',
-  async (_, change, expected) => {
+  async (_, isFree, expected) => {
     const inputs = withSnapshots(loadFixture('web-two-identities'));
     const options = { id: '0123456789ab', trigger: 'manual' } as const;
     const { test } = planTest(inputs, {}, options) as any;
-    let stored = test;
+    let mayClaim = true;
     let created = 0;
     const pods = new TestPods({
       testSettings: {},
-      testTable: { find: async () => ({ test: stored }) },
+      testTable: { claim: async () => mayClaim },
       repairGateway: {
         getObject: async () => undefined,
         listQuotas: async () => [],
         async createObject(_ref: object, pod: object, { dryRun }: any) {
-          if (dryRun) stored = { ...test, ...change };
+          if (dryRun) mayClaim = isFree;
           else created += 1;
           return pod;
         },

@@ -50,7 +50,7 @@ export class TestPods {
   constructor(
     private readonly options: {
       testSettings: TestSettings;
-      testTable: Pick<TestTable, 'find'>;
+      testTable: Pick<TestTable, 'claim'>;
       repairGateway: RepairGateway;
       gateway: Pick<Gateway, 'podLog'>;
       fleet: Pick<FleetWatcher, 'clusters'>;
@@ -182,10 +182,8 @@ export class TestPods {
           'NotStarted',
           `The test's pod would get PriorityClass ${spec?.priorityClassName}, and could preempt other pods. Ask an administrator to set statefulApps.restoreTests.priorityClassName to a class with preemptionPolicy: Never.`,
         );
-      // Another backend replica can have run the whole test meanwhile, and given its slot away.
-      const { state, podUid: known } =
-        (await testTable.find(ref, test.id))?.test ?? {};
-      if (state !== 'running' || known) return undefined;
+      // Another backend replica can run the whole test meanwhile, and give its slot away.
+      if (!(await testTable.claim(ref, test.id))) return undefined;
       const podUid = (await create(false)).metadata!.uid;
       return { podUid, ...(leavesVolumes && { leavesVolumes }) };
     } catch (error) {

@@ -59,6 +59,22 @@ describe.each(databases.eachSupportedId())('two backends in %p', id => {
     });
   });
 
+  it("let one create a test's pod, and another if that one never does", async () => {
+    const ref = refOf('x');
+    const test = testOf('t');
+    const claims = async () =>
+      (await Promise.all(tables.map(it => it.claim(ref, 't')))).filter(Boolean);
+    await tables[0].add(ref, test, true);
+    expect(await claims()).toHaveLength(1);
+    expect(await claims()).toHaveLength(0);
+    await clock.advance(10_000);
+    expect(await claims()).toHaveLength(1);
+    for (const change of [{ podUid: 'pod' }, { state: 'passed' }]) {
+      await tables[0].update(ref, { ...test, ...change });
+      expect(await claims()).toHaveLength(0);
+    }
+  });
+
   it('list a year, and load only what decisions need', async () => {
     const [a, , later] = tables;
     const ref = refOf('x');

@@ -17,6 +17,7 @@ const TABLE = 'restore_tests';
 const OVERLAP_MS = 2 * 60_000;
 /** An auditor gets a whole year, whatever the retention of history. */
 const KEPT_MS = 400 * 86_400_000;
+const CLAIM_MS = 10_000;
 /** At most this many tests run in a cluster. */
 const SLOTS = [0, 1];
 
@@ -118,6 +119,17 @@ export class TestTable {
     const slot = SLOTS.find(it => !held.includes(it));
     if (slot !== undefined)
       await this.#write(ref, test.id, { slot }, { slot: null, is_running: 1 });
+  }
+
+  /** Lets one replica create a running test's pod. If that one is killed first, another may after a while. */
+  async claim(ref: AppRef, id: string): Promise<boolean> {
+    const { test } = (await this.find(ref, id)) ?? {};
+    const now = this.options.clock.now();
+    if (!test || test.podUid || now - (test.claimedAt ?? 0) < CLAIM_MS)
+      return false;
+    const expected = { is_running: 1, test: JSON.stringify(test) } as const;
+    const change = this.#columns({ ...test, claimedAt: now });
+    return this.#write(ref, id, change, expected);
   }
 
   /** Changes a running test. Only the first replica that ends it succeeds. */
