@@ -176,7 +176,8 @@ function duringRun(
   } else if (fault) {
     // No second operation can start, so none is suggested.
     const isRemedy =
-      run.request.repair === 'restore-volumes' && fault.reason === 'VolumeLost';
+      fault.reason === 'VolumeLost' &&
+      fault.next?.requests?.some(it => it.repair === run.request.repair);
     const next = isRemedy
       ? nextStep(describeNext(run))
       : fault.next && { ...fault.next, requests: undefined };
