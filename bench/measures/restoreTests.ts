@@ -41,7 +41,9 @@ async function observeIdle(rig: Rig, backend: Backend): Promise<IdleCost> {
   const queries = await count('databaseQueries');
   const writes = await count('databaseWrites');
   await rig.resetCounts();
-  const cores = await backend.coresDuring(() => sleep(windowSeconds * 1000));
+  const cores = await backend.profile('idle', () =>
+    backend.coresDuring(() => sleep(windowSeconds * 1000)),
+  );
   const factor = 60 / windowSeconds;
   return {
     requests: (await rig.counts()).objectRequests * factor,

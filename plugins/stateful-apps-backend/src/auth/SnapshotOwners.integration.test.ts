@@ -67,6 +67,29 @@ it.each([
   expect((await see(recreated, present))()).toEqual(expected);
 });
 
+it('reports an app without an owner only once it has one', async () => {
+  const own = withSnapshots(loadFixture('web-two-identities'));
+  const store = { get: () => true, find: () => {}, contentsIn: () => [] };
+  const onChange = jest.fn();
+  const load = jest.fn(async () => {});
+  const records = new SnapshotOwners({
+    knex,
+    clock,
+    logger: mockServices.logger.mock(),
+    owners: { load, of: () => owners },
+  });
+  owners = [];
+  records.complete(own, store, onChange);
+  while (load.mock.calls.length < 3 && onChange.mock.calls.length === 0) {
+    await knex('snapshot_owners');
+    await clock.advance(60_000);
+  }
+  expect(onChange).not.toHaveBeenCalled();
+  owners = ['shop'];
+  await clock.advance(60_000);
+  expect(onChange).toHaveBeenCalledTimes(1);
+});
+
 it('keeps the first owner that it knew, and follows a change of the present one at once', async () => {
   for (const each of [[], ['shop'], ['lab']]) await see(first, each);
   const inherited = await see(recreated, ['shop']);

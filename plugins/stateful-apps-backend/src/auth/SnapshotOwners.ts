@@ -99,10 +99,8 @@ export class SnapshotOwners implements InheritanceLookup {
       objects.length + earlier.length > 0 || remoteSnapshots?.has(ref);
     if (!snapshots || !hasRecords) return inputs;
     this.#apps.set(stringifyAppRef(ref), tracked);
-    const owners = this.options.owners.of({
-      view: { ref, entityRefs },
-      statefulSet,
-    });
+    const app = { view: { ref, entityRefs }, statefulSet };
+    const owners = this.options.owners.of(app);
     const keys = objects.map(it => recordKey(store, it));
     const uids = new Set(keys);
     const originals = store
@@ -153,11 +151,9 @@ export class SnapshotOwners implements InheritanceLookup {
         .then(isStored => {
           if (inherits || (tracked.remote?.length ?? 0) > knownBefore)
             onChange();
-          const isSettled =
-            isStored &&
-            !inherits &&
-            own.every(uid => tracked.owners?.get(uid)?.length);
-          if (!isSettled) this.#refreshLater(ref, onChange);
+          if (!isStored || inherits) this.#refreshLater(app, onChange);
+          else if (own.some(uid => !tracked.owners?.get(uid)?.length))
+            this.#refreshLater(app, onChange, { needsOwner: true });
         });
     }
     const inherited = objects
@@ -217,14 +213,32 @@ export class SnapshotOwners implements InheritanceLookup {
     );
   }
 
-  #refreshLater(ref: AppRef, onChange: () => void): void {
-    const tracked = this.#apps.get(stringifyAppRef(ref));
+  /** With `needsOwner`, there is nothing to record until the app has an owner, so it is not assessed again before. */
+  #refreshLater(
+    app: OwnedApp,
+    onChange: () => void,
+    { needsOwner = false } = {},
+  ): void {
+    const { owners, clock } = this.options;
+    const tracked = this.#apps.get(stringifyAppRef(app.view.ref));
     if (!tracked) return;
     tracked.cancel?.();
-    tracked.cancel = this.options.clock.after(REFRESH_MS, () => {
+    const cancel = clock.after(REFRESH_MS, async () => {
+      const isUnowned =
+        needsOwner &&
+        (await owners.load([app]).then(
+          () => owners.of(app).length === 0,
+          () => false,
+        ));
+      if (tracked.cancel !== cancel) return;
+      if (isUnowned) {
+        this.#refreshLater(app, onChange, { needsOwner });
+        return;
+      }
       tracked.seen = undefined;
       onChange();
     });
+    tracked.cancel = cancel;
   }
 
   /** Records the app's objects, and returns the records that it needs. */

@@ -9,11 +9,9 @@ import {
   outcomeOfSet,
   planScheduledSet,
   retrySpacingMs,
-  ScheduledSetPlan,
   scheduledSetName,
   scheduledSets,
   SET_SPACING_MS,
-  SetOutcome,
 } from '@stateful-apps/engine/operations';
 import { awaitsNewSet } from '@stateful-apps/engine/restoreTests';
 import { Clock, isoTime } from '../../lib/clock';
@@ -33,10 +31,13 @@ import {
 import { RunTracker } from '../scheduler/RunTracker';
 import { isActive, Schedule, scheduleOf } from '../settings';
 import { SnapshotSettings, whyNoSnapshots } from '../snapshotSettings';
+import { isIdle, isOwed, Seen } from './Seen';
 import { SnapshotWriter } from './SnapshotWriter';
 
 /** The facts of an app whose view has not changed are read again this often. */
 const REREAD_MS = 60_000;
+/** The same, while a working schedule waits for its next set. */
+const IDLE_REREAD_MS = 10 * 60_000;
 /** A due set waits this long for a new replica's PVC or for a watch, before its run fails. */
 const SETTLING_MS = 10 * 60_000;
 /** The VolumeSnapshotClasses can be permanently unreadable, so their list is awaited only this long. */
@@ -44,28 +45,6 @@ const CLASSES_MS = 30_000;
 
 /** A PVC without a snapshot waits only this long after the last set, which some storage requires. */
 const NEW_CLAIM_MS = 10 * 60_000;
-
-/** What a tick needs of an app's objects. Ticks are frequent, so it is kept between them. */
-interface Seen extends Omit<ScheduledSetPlan, 'action'> {
-  /** Changes when the facts must be read again. */
-  version: string;
-  readAt: number;
-  firstAt: number;
-  prunedAt?: number;
-  /** Whether its watches are current. */
-  isKnown: boolean;
-  isLoading: boolean;
-  /** Whether the default schedule can save nothing. */
-  isSkipped: boolean;
-  /** When the newest complete set was taken. */
-  lastAt?: string;
-  /** When the newest set of any installation was started. */
-  startedAt: number;
-  /** The name for a set of this minute, if an earlier StatefulSet has used it. */
-  takenName?: string;
-  /** How the open set has ended. */
-  outcome?: SetOutcome;
-}
 
 /**
  * Takes VolumeSnapshot sets of the apps that are not Consul. A run only creates
@@ -324,8 +303,11 @@ export class SnapshotStrategy implements BackupStrategy {
     const last = this.#seen.get(key);
     const version = `${record.view.revision} ${schedule.source} ${state.open_set_run_id}`;
     const readAt = clock.elapsed();
+    const keptMs = isIdle(state, last, isoTime(clock))
+      ? IDLE_REREAD_MS
+      : REREAD_MS;
     const isCurrent =
-      last?.version === version && readAt - last.readAt < REREAD_MS;
+      last?.version === version && readAt - last.readAt < keptMs;
     if (isCurrent && !isFresh) return last;
     const inputs = source.inputsOf(record.view.ref);
     if (!inputs) return undefined;
@@ -379,15 +361,6 @@ export class SnapshotStrategy implements BackupStrategy {
           : undefined,
     };
   }
-}
-
-/** Whether a set is required before its due time. */
-function isOwed(schedule: Schedule, state: BackupState, seen: Seen): boolean {
-  return (
-    seen.hasNewClaim ||
-    state.last_error !== null ||
-    isOutdated(schedule, seen.lastAt, state.backup_due_at)
-  );
 }
 
 /** A schedule that changed after the set had started already has its next due time. */
