@@ -22,7 +22,7 @@ const COLUMNS: ReadonlyArray<{ keys: FleetColumn[]; width?: number | string }> =
     { keys: ['state'] },
     { keys: ['replicas'], width: 72 },
     { keys: ['usage', 'storage'], width: 160 },
-    { keys: ['protection'], width: '22%' },
+    { keys: ['protection'], width: '24%' },
     { keys: ['test'], width: 116 },
     { keys: ['owner'], width: '8%' },
   ];
